@@ -3,7 +3,9 @@ package kvstore.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +13,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
@@ -201,6 +205,38 @@ class ClusterStoreCommandsIT {
         assertThat(run.output())
                 .containsPattern("n1 +" + node.address() + " +leader ")
                 .contains("tolerates: 0 node failures");
+    }
+
+    @Test
+    void endOfAHoldAnnouncesTheEndOfTheRollbackAndTheNodeLogsIt() throws Exception {
+        Path home = Files.createDirectories(directory.resolve("held"));
+        Files.createFile(home.resolve("FORMAT_HOLD"));
+        try (ClusterNode first = startNode(home)) {
+            Run run = run().variable("KV_CONNECT", first.address());
+            assertThat(run.kv("cluster", "set", "format", "hold"))
+                    .as(run::errors)
+                    .isZero();
+            assertThat(run.output()).contains("rollback: to 0.7.0 or later; format changes are held");
+        }
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        StreamHandler warnings = new StreamHandler(log, new SimpleFormatter());
+        warnings.setLevel(Level.WARNING);
+        Logger.getLogger("").addHandler(warnings);
+        try (ClusterNode upgraded = ClusterNode.start(home, StoreOptions.defaults())) {
+            Run run = run().variable("KV_CONNECT", upgraded.address());
+
+            assertThat(run.kv("cluster", "set", "format", "auto"))
+                    .as(run::errors)
+                    .isZero();
+
+            assertThat(run.output()).contains("the rollback to 0.7.0 ends").doesNotContain("0.7.0 or later");
+            Eventually.isTrue(() -> {
+                warnings.flush();
+                return log.toString(Charset.defaultCharset()).contains("which ends the rollback");
+            });
+        } finally {
+            Logger.getLogger("").removeHandler(warnings);
+        }
     }
 
     @Test

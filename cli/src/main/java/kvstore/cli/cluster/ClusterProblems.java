@@ -59,7 +59,7 @@ final class ClusterProblems {
 
     static List<String> of(ClusterState state) {
         ClusterProblems found = new ClusterProblems(state);
-        List<String> problems = new ArrayList<>();
+        List<String> problems = new ArrayList<>(state.refusals());
         // Replacing a node needs a leader. If there is none, list replacements last, after the advice that restores
         // one.
         List<String> last = new ArrayList<>();
@@ -77,7 +77,9 @@ final class ClusterProblems {
                 (node.place() == NodeState.Place.GONE ? replacements : problems).add(found.absenceOf(node));
             }
             problems.addAll(damageOf(node, state));
-            problems.addAll(found.troublesOf(node));
+            if (node.status().flatMap(state::refusalOf).isEmpty()) { // otherwise its troubles follow from that
+                problems.addAll(found.troublesOf(node));
+            }
         }
         if (!found.leaderless.isEmpty()) {
             problems.add(found.leaderless.size() + " of " + state.groupCount()
@@ -88,17 +90,22 @@ final class ClusterProblems {
         problems.addAll(cutsIn(state));
         problems.addAll(LinkFaults.describe(state.linkFaults()));
         problems.addAll(last);
-        state.restore().map(ClusterProblems::describe).ifPresent(problems::add);
+        state.restore().map(found::describe).ifPresent(problems::add);
         return problems;
     }
 
-    private static String describe(RestoreState restore) {
+    private String describe(RestoreState restore) {
+        if (restore.getCommitted()) {
+            List<String> opened = state.openedShards();
+            return "the restore of " + restore.getPlan().getBackupName()
+                    + " is committed, and finishes by itself once every Raft group has a leader; "
+                    + (opened.isEmpty() ? "no keys are served yet" : "already served are " + String.join(", ", opened));
+        }
         return restore.hasPlan()
                 ? "the cluster serves no clients until the restore of "
                         + restore.getPlan().getBackupName()
                         + " is complete, with " + EntryCount.format(restore.getKeys())
-                        + " so far; if 'kv restore --into-empty' has stopped, run it again"
-                        + (restore.getCommitted() ? "" : ", or 'kv restore --abandon'")
+                        + " so far; if 'kv restore --into-empty' has stopped, run it again, or 'kv restore --abandon'"
                 : "the cluster waits for a restore, and serves no clients; run 'kv restore DIR --into-empty'";
     }
 

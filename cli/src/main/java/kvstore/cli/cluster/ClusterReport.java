@@ -203,11 +203,13 @@ public final class ClusterReport {
 
     /** Returns the line that states the oldest release to which the cluster can return. */
     public String rollback() {
-        return "rollback: "
-                + state.version()
-                        .map(version -> "to " + Escaping.visible(version.getOldestRelease())
-                                + " or later; format changes are " + (version.getHeld() ? "held" : "automatic"))
-                        .orElse("unknown");
+        return state.version().map(ClusterReport::rollback).orElse("rollback: unknown");
+    }
+
+    /** Returns that line for a given version and hold. */
+    public static String rollback(FormatStatus version) {
+        return "rollback: to " + Escaping.visible(version.getOldestRelease()) + " or later; format changes are "
+                + (version.getHeld() ? "held" : "automatic");
     }
 
     /** Returns the line that states how many further failures the cluster survives. */

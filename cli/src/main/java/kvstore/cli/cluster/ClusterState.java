@@ -128,17 +128,25 @@ public final class ClusterState {
         return nodes.stream()
                 .filter(node -> node.status()
                         .filter(quorum::countsAsFit)
-                        .filter(status -> !isRefused(status))
+                        .filter(status -> refusalOf(status).isEmpty())
                         .isPresent())
                 .toList();
     }
 
-    /** Returns whether a node's release is so old that the upgraded nodes cut it off. */
-    private boolean isRefused(NodeStatus status) {
-        return ClusterVersion.refusalOf(status).isPresent()
-                && nodes.stream()
-                        .flatMap(node -> node.status().stream())
-                        .anyMatch(other -> ClusterVersion.refusalOf(other).isEmpty());
+    /** Returns why the other nodes cut a node off, if its release is too old for them or for the cluster version. */
+    Optional<String> refusalOf(NodeStatus status) {
+        boolean hasSupportedNode = nodes.stream()
+                .flatMap(node -> node.status().stream())
+                .anyMatch(other -> ClusterVersion.refusalOf(other).isEmpty());
+        return ClusterVersion.refusalOf(status, version().orElse(FormatStatus.getDefaultInstance()))
+                .filter(_ -> hasSupportedNode);
+    }
+
+    /** Returns the reason for each node that is {@linkplain #refusalOf cut off for its release}. */
+    List<String> refusals() {
+        return nodes.stream()
+                .flatMap(node -> node.status().flatMap(this::refusalOf).stream())
+                .toList();
     }
 
     /** Returns whether a group would have no quorum without the node with this ID. */
@@ -146,7 +154,8 @@ public final class ClusterState {
         return Quorum.of(group)
                 .isMissingAmong(nodes.stream()
                         .flatMap(node -> node.status().stream())
-                        .filter(status -> !status.getNode().equals(id))
+                        .filter(status -> !status.getNode().equals(id)
+                                && refusalOf(status).isEmpty())
                         .toList());
     }
 
@@ -175,11 +184,30 @@ public final class ClusterState {
         List<GroupStatus> groups = groups();
         long keys =
                 groups.stream().mapToLong(group -> group.getRestore().getKeys()).sum();
+        // Only the first group records the commit, and no shard opens before it.
+        boolean isCommitted =
+                groups.stream().anyMatch(group -> group.getRestore().getCommitted());
         return groups.stream()
                 .map(GroupStatus::getRestore)
                 .filter(RestoreApplier::isClosed)
                 .findFirst()
-                .map(restore -> restore.toBuilder().setKeys(keys).build());
+                .map(restore -> restore.toBuilder()
+                        .setKeys(keys)
+                        .setCommitted(isCommitted)
+                        .build());
+    }
+
+    /** Returns the names of the shards that a restore has already opened to clients, in slot order. */
+    List<String> openedShards() {
+        List<String> opened = groups().stream()
+                .filter(group -> group.getRestore().getFinished())
+                .map(GroupStatus::getGroup)
+                .toList();
+        return placement().stream()
+                .map(PlacedGroup::getGroup)
+                .filter(opened::contains)
+                .map(this::nameOf)
+                .toList();
     }
 
     /** Returns whether the cluster is sharded. */

@@ -36,6 +36,7 @@ final class ClusterWarnings {
                     .forEach(warning -> nodes.computeIfAbsent(warning, first -> new ArrayList<>())
                             .add(node.name()));
         }
+        state.refusals().forEach(nodes::remove); // reported as problems
         List<String> warnings = new ArrayList<>();
         nodes.forEach((warning, names) -> warnings.add(String.join(", ", names) + ": " + warning));
         if (lastBackup(state)

@@ -22,6 +22,8 @@ import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.TimeSpan;
 import kvstore.cluster.hosting.Scrubber;
 import kvstore.cluster.placement.PlacementSettings;
+import kvstore.cluster.state.ClusterVersion;
+import kvstore.cluster.v1.FormatStatus;
 import kvstore.etcd.mvcc.RequestLimits;
 import kvstore.etcd.server.HistoryRetention;
 import kvstore.production.limits.DiskLimit;
@@ -49,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "etcd-request-size and etcd-txn-ops raise its limits for one request.",
             "",
             "'format hold' keeps a rollback possible after an upgrade: the cluster version",
-            "does not rise until 'format auto'.",
+            "does not rise until 'format auto', which ends the rollback.",
             "",
             "Example: kv cluster set disk-refuse 3%%"
         })
@@ -81,7 +83,7 @@ final class ClusterSetCommand extends Subcommand {
     String value = "";
 
     @Mixin
-    Confirmation.NotNeeded confirmation = new Confirmation.NotNeeded();
+    Confirmation confirmation = new Confirmation();
 
     ClusterSetCommand(CommandContext context) {
         super(context);
@@ -130,11 +132,23 @@ final class ClusterSetCommand extends Subcommand {
                         name + " is 'hold' or 'auto', not '" + Escaping.visible(value) + "'");
         };
         ClusterNodes nodes = ClusterCommand.nodes(context);
-        return nodes.ask(node -> {
-            new SettingsClient(node).holdVersion(held);
-            context.out().println(ClusterReport.of(nodes.state()).rollback());
-            return ExitStatus.DONE;
+        FormatStatus before = nodes.ask(node -> ClusterVersion.status(new SettingsClient(node).all()));
+        boolean endsRollback = !held && before.getRequiredLogVersion() < ClusterVersion.NEWEST;
+        String end = "the rollback to " + before.getOldestRelease() + " ends as soon as all nodes run "
+                + ClusterVersion.NEWEST_RELEASE + " or later";
+        if (endsRollback && !confirmation.isGiven(context, "Without a hold, " + end)) {
+            return ExitStatus.USAGE;
+        }
+        // The nodes' statuses may lag behind the setting, and the version may rise just before a hold.
+        FormatStatus after = nodes.ask(node -> {
+            SettingsClient settings = new SettingsClient(node);
+            settings.holdVersion(held);
+            return ClusterVersion.status(settings.all()).toBuilder()
+                    .setHeld(held)
+                    .build();
         });
+        context.out().println(endsRollback ? "format changes are automatic; " + end : ClusterReport.rollback(after));
+        return ExitStatus.DONE;
     }
 
     private ByteString replicas() {

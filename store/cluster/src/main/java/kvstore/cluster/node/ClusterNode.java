@@ -147,12 +147,14 @@ public final class ClusterNode implements Closeable {
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         groups.scrubber().start();
-        VersionMonitor versions = new VersionMonitor(first.member(), settings, identity);
+        VersionMonitor versions = new VersionMonitor(first, settings, ended::completeExceptionally);
+        status.warnsOf(versions::warning);
         first.repeat(
                 "cannot mark the directory as incompatible with older releases",
                 () -> format.raiseFor(first.member().settings()));
-        first.repeat("cannot raise the cluster version", versions::check);
+        first.repeat("cannot check the cluster version", versions::check);
         first.repeat("cannot replicate this node's hold of the cluster version", settings::adoptStoredHold);
+        housekeeping.repeat("cannot finish the committed restore", new RestoreCompletion(groups)::check);
         housekeeping.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
     }
 
@@ -173,7 +175,7 @@ public final class ClusterNode implements Closeable {
         List<Member> noted = Peers.nodes(RecordedMembers.of(files, identity.group()));
         List<NodeStatus> running = CloneDetector.refuse(
                 directory, identity, noted, options.others(), new Contacts(options.login(), options.timing()));
-        ClusterVersion.requireSupported(running.stream()
+        ClusterVersion.requireCompatible(running.stream()
                 .filter(peer -> noted.stream().anyMatch(member -> member.getId().equals(peer.getNode())))
                 .toList());
         NodeResources shared = NodeResources.listeningAt(
@@ -190,7 +192,7 @@ public final class ClusterNode implements Closeable {
                     addresses -> NodeStatuses.at(addresses, shared.receiver().contacts()),
                     System::nanoTime);
             Disk disk = shared.diskCalls().over(options.store().disk());
-            DirectoryFormat format = new DirectoryFormat(identity, directory, disk);
+            DirectoryFormat format = new DirectoryFormat(identity, directory, disk, noted.isEmpty());
             StoreOptions store = options.store().withDisk(disk).withPartitioning(format::allowsPartitionedTables);
             HostedGroup first = new StartupRepair(files, identity, store, shared).openFirst();
             try {
@@ -275,7 +277,7 @@ public final class ClusterNode implements Closeable {
      * Starts the node in a directory with the given options.
      *
      * @throws IOException also if a clone of the node is already running from a copy of its directory
-     * @throws IllegalArgumentException if a member runs a release that is too old
+     * @throws IllegalArgumentException if a member or this node runs a release that is too old
      */
     public static ClusterNode start(Path directory, NodeOptions options) throws IOException {
         return start(directory, options, false);
@@ -318,7 +320,7 @@ public final class ClusterNode implements Closeable {
         Disk disk = options.store().disk();
         try (NodeClient cluster = new NodeClient(through, options.login())) {
             JoinReply known = cluster.members();
-            ClusterVersion.requireSupported(cluster.statuses());
+            ClusterVersion.requireCompatible(cluster.statuses());
             known.getMembersList().forEach(member -> BindAddress.requireReachable(member.getAddress()));
             if (!isNode(directory, disk)) {
                 disk.createDirectories(directory);

@@ -21,9 +21,12 @@ final class DirectoryFormat {
 
     private final Path directory;
     private final Disk disk;
+    private final boolean isNew;
     private volatile NodeIdentity identity;
 
-    DirectoryFormat(NodeIdentity identity, Path directory, Disk disk) {
+    /** @param isNew whether the node has never run, so that it has no earlier release to return to */
+    DirectoryFormat(NodeIdentity identity, Path directory, Disk disk, boolean isNew) {
+        this.isNew = isNew;
         this.identity = identity;
         this.directory = directory;
         this.disk = disk;
@@ -33,13 +36,16 @@ final class DirectoryFormat {
     void raiseFor(Map<String, ByteString> applied) throws IOException {
         int format = ClusterVersion.isNewest(applied) ? NodeIdentity.NEWEST_FORMAT : NodeIdentity.FORMAT;
         if (identity.format() < format) {
-            LOG.info(
-                    "raising the format of {}, which then needs release {} or later",
-                    directory,
-                    ClusterVersion.oldestRelease(applied));
             NodeIdentity raised = identity.withFormat(format);
             raised.write(directory, disk);
             identity = raised;
+            if (!isNew) {
+                LOG.warn(
+                        "the cluster version is now {}, which ends the rollback: {} needs release {} or later",
+                        ClusterVersion.of(applied),
+                        directory,
+                        ClusterVersion.oldestRelease(applied));
+            }
         }
     }
 

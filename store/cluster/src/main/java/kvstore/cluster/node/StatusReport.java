@@ -58,6 +58,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private volatile String brokenLinks = "";
     private volatile String zone = "";
     private volatile Consumer<NodeStatus.Builder> more = status -> {};
+    private volatile Supplier<Optional<String>> versionWarning = Optional::empty;
 
     StatusReport(
             Path directory,
@@ -109,6 +110,10 @@ final class StatusReport implements Supplier<NodeStatus> {
         more = said;
     }
 
+    void warnsOf(Supplier<Optional<String>> ofVersion) {
+        versionWarning = ofVersion;
+    }
+
     LastBackup lastBackup() {
         return lastBackup;
     }
@@ -129,6 +134,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         }
         more.accept(status);
         status.addAllWarnings(groups.first().member().partitions().refusals());
+        versionWarning.get().ifPresent(status::addWarnings);
         balancer.warning().ifPresent(status::addWarnings);
         boolean reclaimsSpace = groups.reclaimsSpace(); // read first, so that false implies up-to-date sizes
         DiskUse.Usage usage = diskUse.usage();

@@ -148,6 +148,11 @@ public final class Neighbour {
         return last != null && last.isOpen();
     }
 
+    /** Returns an object that identifies the open stream of the peer's last reply. It changes if the peer restarts. */
+    Optional<Object> connection() {
+        return Optional.ofNullable(stream).filter(ProbeStream::isOpen).map(Object.class::cast);
+    }
+
     /** Returns the highest last log index that the peer has reported. */
     public long lastIndex() {
         return lastIndex;

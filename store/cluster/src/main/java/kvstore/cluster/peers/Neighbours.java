@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -124,6 +125,11 @@ public final class Neighbours implements TermProbe, Closeable {
     private boolean isUnreachable(Neighbour peer) {
         return peer.isReplyOverdue(self.timing().unreachableTimeout())
                 || linkMonitor().losesLargePackets(peer.member().getId());
+    }
+
+    /** Returns an object that identifies the connection to a peer, and changes if it restarts; empty if there is none. */
+    public Optional<Object> connectionTo(String id) {
+        return Optional.ofNullable(neighbours.get(id)).flatMap(Neighbour::connection);
     }
 
     /** Returns this node's ID. */

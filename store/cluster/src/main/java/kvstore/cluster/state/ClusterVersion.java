@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.v1.FormatStatus;
@@ -23,7 +24,7 @@ public final class ClusterVersion {
     public static final int NEWEST = 9;
 
     /** The first release with {@link #NEWEST}. */
-    private static final String NEWEST_RELEASE = "0.8.0";
+    public static final String NEWEST_RELEASE = "0.8.0";
 
     /** The lowest log version that a member may have. */
     public static final int OLDEST = 8;
@@ -138,7 +139,52 @@ public final class ClusterVersion {
                         + " or later; stop all older nodes, and then start them with this release");
     }
 
-    /** Throws {@link IllegalArgumentException} with the {@linkplain #refusalOf refusal} of a node that is too old. */
+    /** Returns why a node cannot be a member of a cluster with this version, if it is too old for that or for this release. */
+    public static Optional<String> refusalOf(NodeStatus node, FormatStatus cluster) {
+        return node.getLogVersion() >= OLDEST && node.getLogVersion() < cluster.getRequiredLogVersion()
+                ? Optional.of("node " + NodeIds.nameOf(node.getNode()) + " runs release " + node.getSoftware()
+                        + ", which is below the cluster version, so it is cut off; start it with "
+                        + cluster.getOldestRelease() + " or later")
+                : refusalOf(node);
+    }
+
+    /** Returns why this release cannot run a node of a cluster with this version, if it is too old. */
+    public static Optional<String> ownRefusal(FormatStatus cluster) {
+        return cluster.getRequiredLogVersion() <= NEWEST
+                ? Optional.empty()
+                : Optional.of("the cluster version has risen to " + cluster.getRequiredLogVersion()
+                        + ", and this release supports only " + NEWEST
+                        + "; start this node with the release of the others");
+    }
+
+    /** Returns a warning if no hold keeps the upgrade of the remaining peers from ending the rollback. */
+    public static Optional<String> rollbackWarning(FormatStatus cluster, Collection<NodeStatus> peers) {
+        String older = peers.stream()
+                .filter(peer -> peer.getLogVersion() < NEWEST)
+                .map(peer -> NodeIds.nameOf(peer.getNode()))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        boolean isHeld = cluster.getHeld()
+                || peers.stream()
+                        .anyMatch(peer -> peer.getLogVersion() < NEWEST
+                                && peer.getFormat().getHeld());
+        return older.isEmpty() || isHeld || cluster.getRequiredLogVersion() >= NEWEST
+                ? Optional.empty()
+                : Optional.of("upgrading " + older + " ends the rollback to " + cluster.getOldestRelease()
+                        + "; to keep it possible, first run 'kv cluster set format hold'");
+    }
+
+    /** Throws {@link IllegalArgumentException} if a node of this release cannot run beside these members. */
+    public static void requireCompatible(Collection<NodeStatus> members) {
+        requireSupported(members);
+        for (NodeStatus node : members) {
+            ownRefusal(node.getFormat()).ifPresent(refusal -> {
+                throw new IllegalArgumentException(refusal);
+            });
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} with the {@linkplain #refusalOf(NodeStatus) refusal} of a node that is too old. */
     public static void requireSupported(Collection<NodeStatus> nodes) {
         for (NodeStatus node : nodes) {
             refusalOf(node).ifPresent(refusal -> {

@@ -3,11 +3,13 @@ package kvstore.cluster.state;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.WriteBatch;
+import kvstore.net.v1.Entry;
 
 /**
  * A second state machine that shares the log and the store of the cluster's first group. It has its own commands and
@@ -50,6 +52,14 @@ public interface Extension {
      * @return the number of keys
      */
     long restore(Reader source, KeyValueStore target, Restore restore) throws IOException;
+
+    /**
+     * Returns the records that move the first revision of restored data to a later time.
+     *
+     * @param restored has the records that {@link #restore} has written, and no later change
+     * @param revision as {@link Restore#revision}, for that time
+     */
+    List<Entry> opening(Reader restored, long revision, Instant time) throws IOException;
 
     /**
      * The circumstances of a restore.

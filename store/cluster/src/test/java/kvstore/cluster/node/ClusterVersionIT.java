@@ -13,10 +13,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import kvstore.WriteBatch;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.state.ClusterVersion;
+import kvstore.cluster.state.Settings;
+import kvstore.cluster.v1.ConfirmReply;
+import kvstore.cluster.v1.ConfirmRequest;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeGrpc;
@@ -173,6 +177,59 @@ class ClusterVersionIT {
     }
 
     @Test
+    void nodeThatReturnsBelowTheRaisedVersionIsCutOffUntilItIsUpgraded() throws Exception {
+        cluster.startAll();
+        Eventually.isTrue(() -> ClusterVersion.isNewest(settings()));
+        Member n3 = identityOf("n3").self();
+        cluster.stop("n3");
+
+        try (Closeable old = release(n3, "0.7.0", ClusterVersion.OLDEST)) {
+            for (String name : List.of("n1", "n2")) {
+                Eventually.isTrue(() -> warningsOf(name).contains("0.7.0, which is below the cluster version"));
+                assertThat(cluster.node(name)
+                                .groups()
+                                .first()
+                                .member()
+                                .partitions()
+                                .has(n3.getId()))
+                        .isTrue();
+            }
+        }
+
+        cluster.start("n3");
+        Eventually.isTrue(() ->
+                TestCluster.isReady(cluster.node("n3")) && !warningsOf("n1").contains("0.7.0"));
+    }
+
+    @Test
+    void nodeStopsOnceTheVersionIsAboveItsOwn() throws Exception {
+        cluster.startAll();
+        Eventually.isTrue(() -> ClusterVersion.isNewest(settings()));
+        ByteString next = ByteString.copyFromUtf8(Integer.toString(ClusterVersion.NEWEST + 1));
+        cluster.stop("n3");
+
+        Write raise = Settings.change(ClusterVersion.SETTING, settings().get(ClusterVersion.SETTING), next);
+        TestCluster.propose(cluster.node(cluster.leader()), raise);
+
+        assertThatThrownBy(() -> cluster.node("n1").hasEnded(60_000)).hasMessageContaining("version has risen");
+        assertThatThrownBy(() -> cluster.start("n3")).hasMessageContaining("version has risen");
+    }
+
+    @Test
+    void endOfTheRollbackIsAnnouncedUnlessTheVersionIsHeld() throws Exception {
+        String announcement = "upgrading n3 ends the rollback to 0.7.0";
+        startTwoNodes();
+
+        try (Closeable old = release(identityOf("n3").self(), "0.7.0", ClusterVersion.OLDEST)) {
+            Eventually.isTrue(() -> warningsOf("n1").contains(announcement));
+        }
+        assertThat(warningsOf("n1")).as("while n3 is stopped for its upgrade").contains(announcement);
+
+        cluster.set(ClusterVersion.HOLD, "on");
+        Eventually.isTrue(() -> !warningsOf("n1").contains(announcement));
+    }
+
+    @Test
     void oldReleaseCannotJoin() throws Exception {
         startTwoNodes();
         Member joining = TestCluster.newMember("n4");
@@ -193,17 +250,39 @@ class ClusterVersionIT {
         Eventually.isTrue(() -> TestCluster.isReady(cluster.node("n1")) && TestCluster.isReady(cluster.node("n2")));
     }
 
-    /** Responds to status requests as a node of 0.6.0 does. */
     private static Closeable oldRelease(Member member) throws IOException {
+        return release(member, "0.6.0", 7);
+    }
+
+    /** Responds to probes and status requests as a node of an earlier release does. */
+    private static Closeable release(Member member, String software, int logVersion) throws IOException {
         Address address = Address.parse(member.getAddress());
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
                 .addService(new NodeGrpc.NodeImplBase() {
                     @Override
+                    public StreamObserver<ConfirmRequest> confirm(StreamObserver<ConfirmReply> caller) {
+                        return new StreamObserver<>() {
+                            @Override
+                            public void onNext(ConfirmRequest probe) {
+                                caller.onNext(ConfirmReply.newBuilder()
+                                        .setRound(probe.getRound())
+                                        .build());
+                            }
+
+                            @Override
+                            public void onError(Throwable gone) {}
+
+                            @Override
+                            public void onCompleted() {}
+                        };
+                    }
+
+                    @Override
                     public void status(StatusRequest request, StreamObserver<NodeStatus> caller) {
                         caller.onNext(NodeStatus.newBuilder()
                                 .setNode(member.getId())
-                                .setSoftware("0.6.0")
-                                .setLogVersion(7)
+                                .setSoftware(software)
+                                .setLogVersion(logVersion)
                                 .build());
                         caller.onCompleted();
                     }

@@ -33,7 +33,7 @@ class DirectoryFormatTest {
 
     @Test
     void tablesAreNotPartitionedWhileAnOlderReleaseCanBeAMember() throws IOException {
-        DirectoryFormat format = new DirectoryFormat(IDENTITY, directory, DISK);
+        DirectoryFormat format = new DirectoryFormat(IDENTITY, directory, DISK, false);
 
         format.raiseFor(Map.of());
         format.raiseFor(version(ClusterVersion.OLDEST));
@@ -43,12 +43,13 @@ class DirectoryFormatTest {
 
     @Test
     void newestVersionAllowsPartitionsAlsoAfterARestart() throws IOException {
-        DirectoryFormat format = new DirectoryFormat(IDENTITY, directory, DISK);
+        DirectoryFormat format = new DirectoryFormat(IDENTITY, directory, DISK, false);
 
         format.raiseFor(version(ClusterVersion.NEWEST));
 
         assertThat(format.allowsPartitionedTables()).isTrue();
-        assertThat(new DirectoryFormat(NodeIdentity.read(directory, DISK), directory, DISK).allowsPartitionedTables())
+        assertThat(new DirectoryFormat(NodeIdentity.read(directory, DISK), directory, DISK, false)
+                        .allowsPartitionedTables())
                 .isTrue();
     }
 

@@ -120,14 +120,18 @@ public final class BulkLoader {
     }
 
     long finish(long revision, boolean hasShortRevisions) throws IOException {
-        KeySpaceState state = KeySpaceState.newBuilder()
+        records.put(StoredKeys.state(), stateAt(revision, hasShortRevisions).toByteArray());
+        flush();
+        return keys;
+    }
+
+    /** Returns the state of a key space that is compacted at its first revision. */
+    static KeySpaceState stateAt(long revision, boolean hasShortRevisions) {
+        return KeySpaceState.newBuilder()
                 .setRevision(revision)
                 .setCompactRevision(revision)
                 .setGcRevision(revision)
                 .setShortRevisions(hasShortRevisions)
                 .build();
-        records.put(StoredKeys.state(), state.toByteArray());
-        flush();
-        return keys;
     }
 }

@@ -2,6 +2,8 @@ package kvstore.etcd.mvcc;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import kvstore.Cursor;
@@ -11,6 +13,7 @@ import kvstore.Reader;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.etcd.v1.KeyVersion;
+import kvstore.net.v1.Entry;
 
 /** Plugs the etcd key space into a cluster's first Raft group. */
 public final class EtcdExtension implements Extension {
@@ -57,13 +60,21 @@ public final class EtcdExtension implements Extension {
         BulkLoader loader = new BulkLoader(target, restore.clockMillis());
         if (restore.withData()) {
             BulkReader.leases(keys, loader::addLease);
-            keys.forEach(KeySpan.ALL, MvccKeys.LATEST, (key, version) -> {
-                loader.add(keys.keyValue(key, version, keys.value(version)));
-                return true;
-            });
+            BulkReader.liveKeys(keys, KeySpan.ALL, loader::add);
         }
         boolean isShort = keys.state().getShortRevisions();
         return loader.finish(
                 isShort ? InitialRevision.shortAbove(keys.revision(), restore.time()) : restore.revision(), isShort);
+    }
+
+    @Override
+    public List<Entry> opening(Reader restored, long revision, Instant time) throws IOException {
+        MvccKeys keys = new MvccKeys(restored, Budget.UNLIMITED);
+        boolean isShort = keys.state().getShortRevisions();
+        long first = isShort ? InitialRevision.shortAbove(keys.revision(), time) : revision;
+        return List.of(Entry.newBuilder()
+                .setKey(ByteString.copyFrom(StoredKeys.state()))
+                .setValue(BulkLoader.stateAt(first, isShort).toByteString())
+                .build());
     }
 }

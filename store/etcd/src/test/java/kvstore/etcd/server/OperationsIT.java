@@ -35,6 +35,8 @@ import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.cluster.state.RestoredData;
+import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.RestoreRequest;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
 import kvstore.etcd.mvcc.MvccKeys;
@@ -156,6 +158,39 @@ class OperationsIT {
             client.call(revoke(1), put("a", "3"));
             assertThat(describe(client.range(all()))).containsExactly("a=3");
         }
+    }
+
+    @Test
+    void committedRestoreThatFinishesByItselfContinuesAtTheRevisionOfThatTime() throws Exception {
+        BackupDirectory backups = new BackupDirectory(directory.resolve("backups"), RealDisk.instance());
+        RangeResponse before;
+        try (EtcdCluster cluster = EtcdCluster.enabled(1, directory.resolve("old"))) {
+            fill(cluster.leader().client());
+            before = cluster.leader().client().range(all());
+            var _ = BackupRun.run(cluster.leader().node().address(), backups, 1, TestCluster.options());
+        }
+        StoredBackup backup = StoredBackup.find(directory.resolve("backups"), RealDisk.instance());
+        try (EtcdCluster next = EtcdCluster.enabled(1, directory.resolve("next"));
+                NodeClient admin = next.admin()) {
+            assertThatThrownBy(() -> new ClusterRestore(backup, ByteString.EMPTY, directory, TestCluster.options())
+                            .into(admin.address(), Login.NONE, progress -> {
+                                if (progress.shardsRead() == progress.shards()) {
+                                    throw new CancellationException();
+                                }
+                            }))
+                    .isInstanceOf(CancellationException.class);
+            GroupStatus group = next.leader().node().status().getGroups(0);
+            RestoreRequest.Builder commit = RestoreRequest.newBuilder().setGroup(group.getGroup());
+            commit.getStepBuilder().setId(group.getRestore().getPlan().getId()).getCommitBuilder();
+            long stopgap = InitialRevision.shortAbove(0, Instant.now());
+
+            var _ = admin.restore(commit.build());
+
+            Eventually.isTrue(() -> next.leader().node().control().notReady().isEmpty());
+            assertThat(next.leader().client().range(all()).getHeader().getRevision())
+                    .isGreaterThan(stopgap);
+        }
+        assertContinues(before);
     }
 
     @Test

@@ -29,7 +29,7 @@ import kvstore.net.Login;
  *   <li>The {@link BackupLoader} sends the keys. Until the next step, the restore can be {@linkplain #abandon abandoned}.
  *   <li>The first group commits, which adds the users and limits.
  *   <li>Every group opens, at a revision chosen now. The first group opens last, so it shows whether the whole restore
- *       is complete.
+ *       is complete. If this step is interrupted, the leader of the first group finishes it.
  * </ol>
  *
  * <p>No group opens until all have their keys, so a client never sees a part of the backup. All progress is stored in

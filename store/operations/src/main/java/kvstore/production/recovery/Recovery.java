@@ -49,6 +49,7 @@ public final class Recovery {
     private final Map<String, Selection> selected = new HashMap<>();
 
     private final UnresolvedTransactions transactions = new UnresolvedTransactions();
+    private final UnfinishedRestore restore = new UnfinishedRestore();
 
     private boolean usedTls;
 
@@ -348,6 +349,7 @@ public final class Recovery {
         DivisionListener begins = (store, placement) -> {
             for (PlacedGroup group : placement.getGroupsList()) {
                 if (Bootstrap.of(group) == placement.getVersion()
+                        && !store.progress().getRestoring()
                         && found.add(group.getGroup())
                         && !addDivided(next, group)) {
                     add(
@@ -377,13 +379,7 @@ public final class Recovery {
     /** Adds a recovered group, and returns the placement stored in it. */
     private Placement add(Optional<Sink> next, String group, DivisionListener listener) throws IOException {
         return recover(group, listener, store -> {
-            if (store.progress().getRestoring()) {
-                throw new IOException(
-                        store.restore().hasPlan()
-                                ? "these nodes have only a part of the backup "
-                                        + store.restore().getPlan().getBackupName() + "; restore it into a new cluster"
-                                : "these nodes were waiting for a restore, and have no data; create a new cluster");
-            }
+            restore.finish(store);
             if (next.isPresent()) {
                 transactions.complete(group, store);
                 next.get().add(group, store, Optional.empty());
@@ -421,12 +417,16 @@ public final class Recovery {
                 } catch (CorruptionException e) {
                     damage.add(e);
                 }
-                if (divided.isPresent()) {
-                    try (GroupStore store = divided.get()) {
-                        add(next, store, group);
-                    }
+                if (divided.isEmpty()) {
+                    return false;
                 }
-                return divided.isPresent();
+                try (GroupStore store = divided.get()) {
+                    if (store.progress().getRestoring()) {
+                        return false; // the shard began empty, and got its keys from a restore
+                    }
+                    add(next, store, group);
+                    return true;
+                }
             });
             if (added) {
                 return true;
