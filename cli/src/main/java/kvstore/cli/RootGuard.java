@@ -33,7 +33,7 @@ final class RootGuard {
         }
     }
 
-    /** Returns the data that the command opens. Even a read locks and recovers a store. */
+    /** Returns the data that the command opens. */
     private List<Path> paths() {
         List<CommandLine> levels = parsed.asCommandLineList();
         if (levels.stream().anyMatch(level -> level.isUsageHelpRequested() || level.isVersionHelpRequested())) {

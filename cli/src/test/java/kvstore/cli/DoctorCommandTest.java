@@ -18,7 +18,6 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TimeSource;
-import kvstore.cli.terminal.RootAccess;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,11 +125,7 @@ class DoctorCommandTest {
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxrwxrwx"));
 
         run.kv("doctor");
-        if (RootAccess.applies()) { // root refuses such a directory for every command
-            assertThat(run.errors()).contains("other users can write " + data, "chmod go-w");
-        } else {
-            assertThat(said()).as(run::errors).contains("warning directory").contains("chmod o-w " + data);
-        }
+        assertThat(said()).as(run::errors).contains("warning directory").contains("chmod o-w " + data);
     }
 
     @Test

@@ -3,13 +3,15 @@ package kvstore.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.stream.Stream;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ExitStatus;
-import kvstore.cli.terminal.RootAccess;
 import kvstore.ports.FreePorts;
 import kvstore.programs.ChildProcess;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Root's commands in the directory of a user without an account. In a command, {@code @} is that directory. */
+/** Root's commands and the files of a user without an account. In a command, {@code @} is that user's store. */
 @Timeout(120)
 @EnabledIfSystemProperty(named = "user.name", matches = "root")
 class RootGuardTest {
@@ -37,6 +39,7 @@ class RootGuardTest {
     @BeforeEach
     void createDirectory() throws IOException {
         users = giveAway(Files.createDirectory(directory.resolve("users")));
+        giveAway(Files.createFile(users.resolve("LOCK")));
         roots = directory.resolve("roots");
     }
 
@@ -58,7 +61,7 @@ class RootGuardTest {
                 "restore backups --data @",
                 "etcd import etcd.db --data @"
             })
-    void commandInAnotherUsersDirectoryIsRefused(String line) {
+    void commandInAnotherUsersStoreIsRefused(String line) {
         assertRefused(new Run(users), line);
     }
 
@@ -70,13 +73,8 @@ class RootGuardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "backup @ --data none",
-                "backup @/new/shop --data none",
-                "cluster recover --from none --backup @/new"
-            })
-    void backupThatAnotherUserCouldRedirectIsRefused(String line) {
+    @ValueSource(strings = {"backup @ --data none", "cluster recover --from none --backup @"})
+    void anotherUsersBackupsAreRefused(String line) {
         assertRefused(new Run(roots), line);
     }
 
@@ -89,14 +87,37 @@ class RootGuardTest {
         assertRefused(run, "get a");
     }
 
-    @Test
-    void rootsStoreInAnotherUsersDirectoryMustBeTransferredFirst() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"LOCK", "wal.log", "any"})
+    void anotherUsersLinkInsideTheDirectoryIsRefused(String name) throws IOException {
+        Path target = Files.writeString(directory.resolve("target"), "kept");
+        giveAway(Files.createSymbolicLink(giveAway(Files.createDirectory(roots)).resolve(name), target));
         Run run = new Run(roots);
-        assertThat(run.kv("put", "a", "1")).isZero();
-        giveAway(roots);
 
-        assertRefused(run, "get a");
-        assertThat(run.errors()).contains("chown -R");
+        assertThat(run.kv("put", "a", "1", "--create")).isEqualTo(ExitStatus.IO_ERROR);
+
+        assertThat(run.errors()).contains("which root does not follow");
+        assertThat(target).hasContent("kept");
+    }
+
+    /** The owner of the directory replaces the unfinished file, which is about to get the old file's owner. */
+    @Test
+    void replacedFileDoesNotPassItsOwnerThroughALink() throws IOException {
+        Path target = Files.setAttribute(Files.createFile(directory.resolve("target")), "unix:mode", 0400);
+        Path export = giveAway(Files.createFile(users.resolve("export")));
+        Path unfinished = users.resolve("export." + ProcessHandle.current().pid() + ".part");
+
+        try {
+            AtomicFile.writePrivate(export, _ -> {
+                Files.delete(unfinished);
+                Files.createSymbolicLink(unfinished, target);
+            });
+        } catch (FileSystemException e) {
+            // Some systems refuse to set the mode of a link.
+        }
+
+        assertThat(Files.getAttribute(target, "unix:uid")).isEqualTo(0);
+        assertThat(Files.getPosixFilePermissions(target)).containsExactly(PosixFilePermission.OWNER_READ);
     }
 
     @Test
@@ -125,49 +146,30 @@ class RootGuardTest {
 
         assertThat(target).doesNotExist();
         assertThat(planted).isEmptyFile();
-        assertThat(run.kv("export", users.resolve("new").toString())).isEqualTo(ExitStatus.IO_ERROR);
         assertThat(run.kv("export", shared.resolve("new").toString())).isZero();
     }
 
-    @Test
-    void storeBelowAnotherUsersDirectoryIsRefused() {
-        assertRefused(new Run(users.resolve("new/data")), "put a 1");
-    }
-
     @ParameterizedTest
-    @CsvSource({"777, data", "775, data", "777, .", "1777, ."})
-    void directoryThatOtherUsersCanWriteIsRefused(String mode, String name) throws IOException {
-        Path shared = Files.setAttribute(Files.createDirectory(roots), "unix:gid", USER);
-        Files.setAttribute(shared, "unix:mode", Integer.parseInt(mode, 8));
-        Run run = new Run(shared.resolve(name));
+    @CsvSource({"755, data", "755, .", "777, new/data", "2775, data", "777, .", "1777, ."})
+    void rootWorksInAnotherUsersCheckoutOrVolume(String mode, String name) throws IOException {
+        Path volume = Files.setAttribute(giveAway(Files.createDirectory(roots)), "unix:gid", USER);
+        Files.setAttribute(volume, "unix:mode", Integer.parseInt(mode, 8));
+        Run run = new Run(volume.resolve(name));
 
-        assertThat(run.kv("put", "a", "1")).isEqualTo(ExitStatus.IO_ERROR);
-
-        assertThat(run.errors()).contains("chmod go-w");
-        assertThat(shared).isEmptyDirectory();
+        assertThat(run.kv("put", "a", "1")).as(run::errors).isZero();
+        assertThat(run.kv("get", "a")).as(run::errors).isZero();
+        assertThat(run.kv("export", volume + "/out.jsonl")).as(run::errors).isZero();
+        assertThat(run.kv("checkpoint", volume + "/copy")).as(run::errors).isZero();
     }
 
     @Test
-    void newNameInAStickyDirectoryIsTakenByTheCheck() throws IOException {
-        Path sticky = Files.setAttribute(Files.createDirectory(roots), "unix:mode", 01777);
-
-        RootAccess.checkData(sticky.resolve("new/data"));
-
-        assertThat(sticky.resolve("new")).isEmptyDirectory();
-        Run run = new Run(sticky.resolve("store"));
-        assertThat(run.kv("export", "-")).isNotZero();
-        assertThat(run.kv("put", "a", "1")).isZero();
-        assertThat(run.kv("checkpoint", sticky.resolve("copy").toString())).isZero();
-    }
-
-    @Test
-    void shellDoesNotWriteACheckpointIntoAnotherUsersDirectory() {
+    void shellDoesNotWriteACheckpointIntoAnotherUsersStore() {
         Run run = new Run(roots).input("CHECKPOINT " + users + "\n");
 
         assertThat(run.kv()).isNotZero();
 
         assertThat(run.output() + run.errors()).contains(ADVICE);
-        assertThat(users).isEmptyDirectory();
+        assertThat(users.toFile().list()).containsExactly("LOCK");
     }
 
     @Test
@@ -175,6 +177,8 @@ class RootGuardTest {
         assertThat(inUsersDirectory("cluster", "status")).contains("no server answers");
         assertThat(inUsersDirectory("cluster", "recover", "--from", roots.toString()))
                 .contains("there is no node");
+
+        giveAway(Files.createDirectories(users.resolve("cluster/node1")));
         assertThat(inUsersDirectory("cluster", "stop")).contains(ADVICE);
     }
 
@@ -197,7 +201,7 @@ class RootGuardTest {
 
         assertThat(run.kv(words)).as(run.errors()).isEqualTo(ExitStatus.IO_ERROR);
         assertThat(run.errors()).contains(ADVICE);
-        assertThat(users).isEmptyDirectory();
+        assertThat(users.toFile().list()).containsExactly("LOCK");
     }
 
     private static Path giveAway(Path path) throws IOException {

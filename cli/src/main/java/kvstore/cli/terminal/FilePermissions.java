@@ -1,14 +1,19 @@
 package kvstore.cli.terminal;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** A file's owner, group and mode, captured so that they can be applied to its replacement. */
 final class FilePermissions {
@@ -33,7 +38,8 @@ final class FilePermissions {
         if (!Files.exists(file) || !hasModes(file)) {
             return ofNewFile;
         }
-        Map<String, Object> attributes = Files.readAttributes(file, VIEW + ":uid,gid,mode", LinkOption.NOFOLLOW_LINKS);
+        Map<String, Object> attributes =
+                Files.readAttributes(file, VIEW + ":uid,gid,mode,permissions", LinkOption.NOFOLLOW_LINKS);
         // The file may have appeared since its path was checked.
         RootAccess.checkReplaced(file, (Integer) Objects.requireNonNull(attributes.get("uid")));
         return new FilePermissions(attributes, true);
@@ -56,8 +62,28 @@ final class FilePermissions {
         if (!attributes.isEmpty()) {
             giveOwner(file, "gid");
             giveOwner(file, "uid");
-            set(file, "mode"); // last, because chown clears some mode bits
+            giveMode(file); // last, because chown clears some mode bits
         }
+    }
+
+    /** Java's {@code setAttribute} follows a link to set a mode, even with NOFOLLOW_LINKS; a secure stream does not. */
+    private void giveMode(Path file) throws IOException {
+        if (RootAccess.applies()) {
+            try (DirectoryStream<Path> directory = Files.newDirectoryStream(AtomicFile.requireDirectoryFor(file))) {
+                if (directory instanceof SecureDirectoryStream<Path> secure) {
+                    secure.getFileAttributeView(
+                                    file.getFileName(), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                            .setPermissions(permissions());
+                    return;
+                }
+            }
+        }
+        set(file, "mode");
+    }
+
+    @SuppressWarnings("unchecked")
+    private Set<PosixFilePermission> permissions() {
+        return (Set<PosixFilePermission>) Objects.requireNonNull(attributes.get("permissions"));
     }
 
     private void giveOwner(Path file, String which) throws IOException {
@@ -70,7 +96,8 @@ final class FilePermissions {
         }
     }
 
+    /** Follows no link: the directory's owner could have put one in the place of the file. */
     private void set(Path file, String which) throws IOException {
-        Files.setAttribute(file, VIEW + ":" + which, attributes.get(which));
+        Files.setAttribute(file, VIEW + ":" + which, attributes.get(which), LinkOption.NOFOLLOW_LINKS);
     }
 }

@@ -4,29 +4,33 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import kvstore.directory.FileNames;
 import kvstore.io.OperatingSystem;
-import kvstore.net.link.Certificates;
+import kvstore.io.RealDisk;
 import kvstore.production.certs.CertificateDirectories;
 
 /**
- * Checks of the paths that root is about to use. Other users pass. A path is accepted only if no other user can change
- * any of its components, so the result still holds when the path is used.
+ * Checks of the paths that root is about to use. Other users pass. Root is refused another user's existing data, whose
+ * owner could not use the files that root creates, and another user's links, which could redirect root's writes.
+ *
+ * <p>Who owns or can write the directories does not matter: in a container, a checkout or a volume usually belongs to
+ * another uid. Such a user could still plant a link after the check.
  */
 public final class RootAccess {
-    /** The entries whose owner counts as well as the directory's, which may be shared, like a volume. */
-    private static final List<String> MARKERS = List.of(
-            FileNames.STORE, "NODE", FileNames.LOCK, CertificateDirectories.AUTHORITY + "/" + Certificates.AUTHORITIES);
+    /** The entries that identify a store, a node or a CA. */
+    private static final Set<String> MARKERS =
+            Set.of(FileNames.STORE, "NODE", FileNames.LOCK, CertificateDirectories.AUTHORITY);
 
     private static final int ROOT = 0;
 
     private static final int WRITABLE_BY_ALL = 2;
     private static final int WRITABLE_BY_GROUP = 020;
-    private static final int STICKY = 01000;
 
     private RootAccess() {}
 
@@ -34,26 +38,42 @@ public final class RootAccess {
         return !OperatingSystem.isWindows() && "root".equals(System.getProperty("user.name"));
     }
 
-    /**
-     * Rejects data that another user owns, can write or can replace. A missing directory in a sticky one such as {@code
-     * /tmp} is created, so that no other user can take its name. It is removed on exit if it is still empty.
-     */
+    /** Rejects another user's store, node or CA, and another user's links on the path or in the directory. */
     public static void checkData(Path path) throws IOException {
-        if (applies()) {
-            Path real = resolve(path, true);
-            if (Files.exists(real)) {
-                requireRoots(real);
-                if (Files.isDirectory(real) && isShared(real)) {
-                    throw sharedRefusal(real);
-                }
-            }
-        }
+        check(path, name -> MARKERS.contains(name) || FileNames.isData(name));
     }
 
     /** Like {@link #checkData}, for a directory of backups. */
     public static void checkBackups(Path directory) throws IOException {
-        checkData(directory);
-        checkData(directory.resolve("files"));
+        check(directory, name -> MARKERS.contains(name) || name.equals("files"));
+    }
+
+    /** Like {@link #checkData}, for a local cluster, whose nodes may have any name. */
+    public static void checkCluster(Path directory) throws IOException {
+        check(directory, name -> !name.startsWith(".") && !name.equals("lost+found"));
+    }
+
+    /** @param isData selects the entries that must be root's; the others must only not be another user's links */
+    private static void check(Path path, Predicate<String> isData) throws IOException {
+        if (!applies()) {
+            return;
+        }
+        Path directory = resolve(path);
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        for (String name : RealDisk.instance().list(directory)) {
+            Path entry = directory.resolve(name);
+            try {
+                if (Files.isSymbolicLink(entry)) {
+                    requireRootsLink(entry);
+                } else if (isData.test(name) && uidOf(entry) != ROOT) {
+                    throw refusal(entry);
+                }
+            } catch (NoSuchFileException e) {
+                // An open store has deleted the file since the listing.
+            }
+        }
     }
 
     /**
@@ -66,7 +86,7 @@ public final class RootAccess {
         if (!applies() || parent == null) {
             return;
         }
-        requireFixedEntries(resolve(parent, false));
+        var _ = resolve(parent);
         if (Files.isSymbolicLink(file)) {
             requireRootsLink(file);
         }
@@ -84,23 +104,13 @@ public final class RootAccess {
         }
     }
 
-    /**
-     * Resolves a path from the top like the kernel, and rejects each step that another user controls.
-     *
-     * @param creates whether a missing entry of a sticky directory is created as a directory; otherwise it is an error
-     */
-    private static Path resolve(Path path, boolean creates) throws IOException {
+    /** Resolves a path from the top like the kernel, and rejects each link of another user. */
+    private static Path resolve(Path path) throws IOException {
         Path at = Path.of("/");
         List<Path> names = new ArrayList<>();
         path.toAbsolutePath().forEach(names::add);
         for (int links = 0; !names.isEmpty(); ) {
             Path next = at.resolve(names.remove(0)).normalize();
-            if (Files.isDirectory(at)) {
-                requireFixedEntries(at);
-                if (isShared(at)) {
-                    claim(next, creates);
-                }
-            }
             if (Files.isSymbolicLink(next)) {
                 if (++links > Destination.MAX_LINKS) {
                     throw new FileSystemException(path.toString(), null, "its symbolic links form a loop");
@@ -118,29 +128,6 @@ public final class RootAccess {
         return at;
     }
 
-    /** Ensures that an entry of a sticky directory exists and is root's, so that only root can remove or rename it. */
-    private static void claim(Path entry, boolean creates) throws IOException {
-        if (creates && !Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createDirectory(
-                            entry, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
-                    .toFile()
-                    .deleteOnExit();
-        }
-        if (uidOf(entry) != ROOT) {
-            throw Files.isSymbolicLink(entry) ? linkRefusal(entry) : refusal(entry, "");
-        }
-    }
-
-    /** Rejects a directory in which another user can replace root's entries. */
-    private static void requireFixedEntries(Path directory) throws IOException {
-        if (Files.exists(directory) && uidOf(directory) != ROOT) {
-            throw refusal(directory, "use a path outside it, or ");
-        }
-        if (Files.isDirectory(directory) && isShared(directory) && (attribute(directory, "mode") & STICKY) == 0) {
-            throw sharedRefusal(directory);
-        }
-    }
-
     private static boolean isShared(Path directory) throws IOException {
         int mode = attribute(directory, "mode");
         return (mode & WRITABLE_BY_ALL) != 0
@@ -151,44 +138,18 @@ public final class RootAccess {
         return (Integer) Files.getAttribute(directory, "unix:" + name);
     }
 
-    private static IOException sharedRefusal(Path directory) {
-        return new IOException(
-                "other users can write " + directory + ", and could redirect root's reads and writes; run"
-                        + " 'chmod go-w' on it, use another path, or run the command as an ordinary user");
-    }
-
-    private static void requireRoots(Path path) throws IOException {
-        boolean hasRootsFiles = false;
-        for (String marker : MARKERS) {
-            Path file = path.resolve(marker);
-            if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                if (uidOf(file) != ROOT) {
-                    throw refusal(file, "");
-                }
-                hasRootsFiles = true;
-            }
-        }
-        if (uidOf(path) != ROOT) {
-            throw refusal(path, hasRootsFiles ? "transfer root's files in it with 'chown -R', and then " : "");
-        }
-    }
-
-    private static IOException refusal(Path path, String firstStep) throws IOException {
+    private static IOException refusal(Path path) throws IOException {
         String owner = Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).getName();
         String user = owner.matches("-?[0-9]+") ? "\\#" + Integer.toUnsignedString(uidOf(path)) : owner;
         return new IOException(path + " belongs to " + owner + ", and root does not work in another user's data; "
-                + firstStep + "run the command with 'sudo -u " + user + "'");
+                + "run the command with 'sudo -u " + user + "'");
     }
 
     private static void requireRootsLink(Path link) throws IOException {
         if (uidOf(link) != ROOT) {
-            throw linkRefusal(link);
+            throw new IOException(link + " is another user's link, which root does not follow; if you mean "
+                    + link.resolveSibling(Files.readSymbolicLink(link)) + ", use that path");
         }
-    }
-
-    private static IOException linkRefusal(Path link) throws IOException {
-        return new IOException(link + " is another user's link, which root does not follow; if you mean "
-                + link.resolveSibling(Files.readSymbolicLink(link)) + ", use that path");
     }
 
     private static int uidOf(Path path) throws IOException {

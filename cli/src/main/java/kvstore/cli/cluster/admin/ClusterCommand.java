@@ -95,7 +95,7 @@ public final class ClusterCommand extends CommandGroup {
             throw new IllegalArgumentException("this command needs the nodes' processes or files, so it only works"
                     + " on a local cluster; leave out --connect, or see 'kv node --help'");
         }
-        RootAccess.checkData(directory(context));
+        RootAccess.checkCluster(directory(context));
         String javaOptions = context.environment().variable("KV_JAVA_OPTS");
         return new LocalCluster(
                 directory(context), NodeProcesses.ofThisProgram(javaOptions == null ? "" : javaOptions));
