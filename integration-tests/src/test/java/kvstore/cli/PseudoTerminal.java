@@ -34,10 +34,19 @@ final class PseudoTerminal implements Closeable {
 
     /** Starts a command. */
     static PseudoTerminal start(KvProcess kv, String arguments) throws IOException {
+        return running(kv, "\"$KV\" " + arguments);
+    }
+
+    /** Starts a shell with job control, in which {@code $KV} is the launcher. */
+    static PseudoTerminal startBash(KvProcess kv) throws IOException {
+        return running(kv, "bash --norc +o history");
+    }
+
+    private static PseudoTerminal running(KvProcess kv, String command) throws IOException {
         // Tests started as a background job ignore SIGINT, and their children would inherit that. The second "exec"
         // leaves no shell between the terminal and kv: Ctrl-C would kill that shell, and its status would hide kv's.
         return new PseudoTerminal(kv.startShell("exec env --default-signal=INT,QUIT SHELL=/bin/sh " + SCRIPT
-                + " -qec 'exec \"$KV\" " + arguments + "' /dev/null 2>&1"));
+                + " -qec 'exec " + command + "' /dev/null 2>&1"));
     }
 
     /** Reads until an empty prompt appears at the start of a line. */

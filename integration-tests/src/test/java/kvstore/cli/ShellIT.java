@@ -57,6 +57,22 @@ class ShellIT {
     }
 
     @Test
+    void ctrlZSuspendsTheShellAndKeepsTheLine() throws Exception {
+        try (PseudoTerminal bash = PseudoTerminal.startBash(new KvProcess(directory))) {
+            bash.type("\"$KV\" --data suspended");
+            bash.awaitPrompt();
+
+            bash.press("PUT a half\u001a");
+            bash.await("Stopped");
+            bash.type("fg");
+            bash.await("PUT a half");
+            bash.type("way\rGET a");
+
+            bash.await("📦 halfway");
+        }
+    }
+
+    @Test
     void tabInPastedTextIsText() throws Exception {
         say("PUT user:10 Alice");
         say("PUT user:1" + TAB + "Bob");

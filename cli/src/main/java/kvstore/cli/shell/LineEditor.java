@@ -54,6 +54,7 @@ public final class LineEditor implements LineSource {
         this.interruptEnds = interruptEnds;
         this.stop = stop;
         this.release = release;
+        SuspendKey.bind(reader);
         if (!interruptEnds) {
             terminal.handle(Terminal.Signal.INT, signal -> interrupt(stop));
         }
