@@ -48,6 +48,15 @@ for %%j in (java.exe) do set "kv_java=%%~$PATH:j"
 :check_java
 if not exist "%kv_java%" goto no_java
 
+rem An older Java would reject the options with status 1, which means "not found". The release file saves starting a process.
+set "kv_major="
+for %%j in ("%kv_java%") do set "kv_release=%%~dpj..\release"
+if exist "%kv_release%" for /f "usebackq tokens=1,2 delims==.-" %%a in ("%kv_release%") do if "%%a"=="JAVA_VERSION" set kv_major=%%b
+if not defined kv_major for /f "tokens=2,4 delims=.-+ " %%a in ('call "%kv_java%" -fullversion 2^>^&1') do if "%%a"=="full" set kv_major=%%b
+if not defined kv_major goto no_java
+set kv_major=%kv_major:"=%
+if %kv_major% lss 25 goto old_java
+
 set "kv_build="
 if exist "%kv_builds%\current" set /p kv_build=<"%kv_builds%\current"
 if not exist "%kv_builds%\%kv_build%\kv.jar" goto build
@@ -124,7 +133,11 @@ if defined kv_page chcp %kv_page% >nul <nul
 exit /b 0
 
 :no_java
-echo kv: there is no java.exe in JAVA_HOME\bin, or on PATH if JAVA_HOME is not set; install a JDK, 25 or later 1>&2
+echo kv: there is no working java.exe in JAVA_HOME\bin, or on PATH if JAVA_HOME is not set; install a JDK, 25 or later 1>&2
+exit /b 127
+
+:old_java
+echo kv: "%kv_java%" is Java %kv_major%; kv needs Java 25 or later 1>&2
 exit /b 127
 
 :no_maven

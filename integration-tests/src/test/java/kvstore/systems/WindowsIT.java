@@ -114,6 +114,20 @@ class WindowsIT {
         assertThat(wine.repository().resolve("lost")).doesNotExist();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1.8.0_402, 1", "17.0.9, 17", "24, 24", "9-ea, 9"})
+    void anOlderJavaIsRefused(String version, String major) throws Exception {
+        Path jdk = wine.repository().resolve("jdk (" + major + ")");
+        Files.createFile(Files.createDirectories(jdk.resolve("bin")).resolve("java.exe"));
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + "\"\r\nJAVA_VERSION_DATE=\"2030\"\r\n");
+
+        ProcessResult ended = ProcessResult.of(
+                wine.line("kv get a", Map.of("JAVA_HOME", "C:\\my repository\\" + jdk.getFileName())), "");
+
+        assertThat(ended.status()).isEqualTo(127);
+        assertThat(ended.said()).contains("is Java " + major + "; kv needs Java 25 or later");
+    }
+
     @Test
     void aReservedNameIsRefused() throws Exception {
         ProcessResult ended = wine.type("kv --data con put a 1");
