@@ -25,12 +25,24 @@ public final class Kv {
         StoreFlags flags = new StoreFlags(environment);
         CommandContext context = new CommandContext(environment, flags);
         try {
+            requireUtf8(args);
             CommandLine commandLine = commandLine(context, args);
             int status = commandLine.execute(args);
             commandLine.getOut().flush();
             return flushed(context, status);
         } catch (RuntimeException | OutOfMemoryError e) {
             return Failures.report(environment.err(), e, flags.verbose);
+        }
+    }
+
+    /** Java replaces bytes that are not UTF-8, so such an argument would name another key or file. */
+    private static void requireUtf8(String[] arguments) {
+        for (String argument : arguments) {
+            if (argument.indexOf('\uFFFD') >= 0) {
+                throw new IllegalArgumentException(
+                        "'" + argument + "' is not UTF-8, so Java could not preserve its"
+                                + " bytes; rename such a file, pass a key to 'kv import -' as key_b64, or pipe a value: kv put KEY -");
+            }
         }
     }
 

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code kv lock NAME -- COMMAND}. */
 @Command(
         name = "lock",
+        preprocessor = CommandSplitter.class,
         description = "Runs a command while holding a lock on a server, sharded servers or a cluster. Waits"
                 + " until the lock is free.",
         footer = {
@@ -49,7 +50,7 @@ public final class LockCommand extends Subcommand {
             index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
-            description = "The command to run, with its arguments.")
+            description = "The command to run, with its arguments. Options of kv must come before it.")
     List<String> command = List.of();
 
     public LockCommand(CommandContext context) {
@@ -87,7 +88,7 @@ public final class LockCommand extends Subcommand {
     }
 
     private ProcessTree start(Lease lease) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder builder = CallerContext.builderOf(command);
         builder.environment().put("KV_LOCK_TOKEN", Long.toString(lease.token()));
         return ProcessTree.start(builder);
     }
