@@ -34,7 +34,8 @@ final class CompletionCommand extends Subcommand {
             throw new IllegalArgumentException("completion is available for bash and zsh, not for '" + shell + "'");
         }
         CommandLine root = Kv.commandLine(context);
-        context.out().print(AutoComplete.bash("kv", root)); // the script works in both shells
+        // The script works in both shells. Picocli turns bash's file names off, except for arguments of type Path.
+        context.out().print(AutoComplete.bash("kv", root).replaceAll("(?m)^.*compopt \\+o default.*\\R", ""));
         return ExitStatus.DONE;
     }
 }

@@ -72,7 +72,7 @@ class ForeignDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"put a 1", "delete a", "import -", "--plain", "shell", "explain put a 1"})
+    @ValueSource(strings = {"put a 1", "import -", "--plain", "shell", "explain put a 1"})
     void writingNextToOtherFilesNeedsCreate(String line) throws IOException {
         Files.writeString(directory.resolve("notes.txt"), "mine");
 

@@ -35,25 +35,92 @@ class KeyWordsTest {
                 "-v",
                 "--engine=map",
                 "-dance",
+                "-",
                 "--"
             })
-    void valueMayLookLikeAnyOption(String value) {
-        assertThat(run.kv("put", "mode", value)).isZero();
+    void afterTwoDashesAValueMayLookLikeAnyOption(String value) {
+        assertThat(run.input("unread").kv("put", "--", "mode", value)).isZero();
 
         assertThat(run.kv("get", "mode")).isZero();
         assertThat(run.output()).isEqualTo(value);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-h", "-V", "-hello", "-dance", "--data", "--unknown"})
-    void keyMayLookLikeAnOption(String key) {
-        assertThat(run.kv("put", key, "1")).isEqualTo(key.equals("--data") ? 2 : 0);
+    @ValueSource(strings = {"-h", "-V", "-dance", "--data", "--help", "--", "-"})
+    void afterTwoDashesAKeyMayLookLikeAnyOption(String key) {
         assertThat(run.kv("put", "--", key, "1")).isZero();
 
-        assertThat(run.kv("get", key)).isZero();
+        assertThat(run.kv("get", "--", key)).isZero();
         assertThat(run.output()).isEqualTo("1");
-        assertThat(run.kv("delete", key)).isZero();
+        assertThat(run.kv("delete", "--", key)).isZero();
         assertThat(run.kv("get", "--", key)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-1", "-hello", "--unknown"})
+    void wordThatIsNoOptionNeedsNoDashes(String word) {
+        assertThat(run.kv("put", word, word)).isZero();
+
+        assertThat(run.kv("get", word)).isZero();
+        assertThat(run.output()).isEqualTo(word);
+    }
+
+    /** These are the lines that remain of {@code kv put a $EMPTY OPTION}. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"--if-absent", "--if-version=3", "--ttl=5s", "--ttl", "--plain", "-dother", "--help", "-h", "--"
+            })
+    void optionNeverTakesThePlaceOfAMissingValue(String option) {
+        run.kv("put", "a", "kept");
+
+        assertThat(run.kv("put", "a", option)).isEqualTo(2);
+
+        run.kv("get", "a");
+        assertThat(run.output()).isEqualTo("kept");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"put a -", "put a - --plain", "put --stdin -- a", "explain put --stdin a"})
+    void valueIsReadFromStandardInputOnRequest(String line) {
+        assertThat(run.input("piped").kv(line.split(" ", -1))).as(run::errors).isZero();
+
+        run.kv("get", "a");
+        assertThat(run.output()).isEqualTo("piped");
+    }
+
+    @Test
+    void fileNameThatJavaCouldNotReadIsRefused() {
+        assertThat(run.kv("--data", temporary + "/caf\uFFFD", "put", "a", "1")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("is not UTF-8");
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET a v EX 10",
+                "set a two words px 500 get",
+                "SET a v NX",
+                "SET a v XX KEEPTTL",
+                "SET a v GET",
+                "SET a v IFEQ old",
+                "EXPLAIN SET a v EX 10"
+            })
+    void shellDoesNotStoreTheOptionsOfRedis(String line) {
+        assertThat(run.input("PUT a kept\n" + line + "\nGET a\n").kv("--plain")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("line 2: SET does not take Redis's option");
+        assertThat(run.output()).endsWith("kept\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, v EX 10", "SET, what you get", "SET, NX", "SET, my ex wife", "SET, EX 10"})
+    void shellStoresAnyOtherText(String verb, String value) {
+        assertThat(run.input(verb + " a " + value).kv()).as(run::errors).isZero();
+
+        run.kv("get", "a");
+        assertThat(run.output()).isEqualTo(value);
     }
 
     @ParameterizedTest
@@ -78,16 +145,6 @@ class KeyWordsTest {
         assertThat(run.output()).isEqualTo("1");
     }
 
-    @ParameterizedTest
-    @CsvSource({"--plain", "--data", "-h", "--"})
-    void optionsMayFollowAValueThatLooksLikeOne(String value) {
-        String other = temporary.resolve("other").toString();
-
-        assertThat(run.kv("put", "a", value, "--data", other)).isZero();
-        run.kv("get", "a", "--data", other);
-        assertThat(run.output()).isEqualTo(value);
-    }
-
     /**
      * If an option appears where the key should be, the user may have forgotten the key, so the command does not guess.
      */
@@ -110,12 +167,14 @@ class KeyWordsTest {
         assertThat(temporary).isEmptyDirectory();
     }
 
-    @Test
-    void helpIsNeverTheValueOfAKey() {
-        run.kv("put", "a", "1");
+    @ParameterizedTest
+    @ValueSource(strings = {"get -h", "delete -h", "delete a --help"})
+    void helpIsNeverTakenForTheResultOfAnOperation(String line) {
+        assertThat(run.kv(line.split(" ", -1))).isEqualTo(2);
 
-        assertThat(run.kv("get", "-h")).isEqualTo(1);
         assertThat(run.output()).isEmpty();
+        assertThat(run.errors()).startsWith("Usage: kv ").contains("put -- before");
+        assertThat(temporary).isEmptyDirectory();
     }
 
     @Test
@@ -132,7 +191,7 @@ class KeyWordsTest {
 
     @Test
     void explainedOperationsTakeTheSameWords() {
-        assertThat(run.kv("explain", "put", "a", "--json", "--json")).isZero();
+        assertThat(run.kv("explain", "put", "--json", "--", "a", "--json")).isZero();
         assertThat(run.output()).startsWith("{");
 
         run.kv("get", "a");

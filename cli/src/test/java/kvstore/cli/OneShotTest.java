@@ -349,6 +349,8 @@ class OneShotTest {
 
         assertThat(run.kv("--engine", engine, "get", "a")).isZero();
         assertThat(run.output()).isEqualTo("1");
+        assertThat(run.errors()).contains("3 bytes of an incomplete record, which were ignored");
+        run.kv("--engine", engine, "put", "b", "2");
         assertThat(run.errors()).contains("3 bytes of an incomplete record, which were truncated");
         run.kv("--engine", engine, "get", "a");
         assertThat(run.errors()).isEmpty();

@@ -125,7 +125,7 @@ class PipedShellTest {
 
     @Test
     void absentKeyIsNoFailure() {
-        assertThat(run.input("GET a\n").kv()).isZero();
+        assertThat(run.input("GET a\n").kv("--create")).isZero();
         assertThat(run.output()).isEqualTo("❌ Error: key not found\n");
     }
 
@@ -153,7 +153,7 @@ class PipedShellTest {
 
     @Test
     void statsAllHasEveryMetricWithItsUnit() {
-        run.input("STATS ALL\n").kv();
+        run.input("STATS ALL\n").kv("--create");
 
         assertThat(run.output())
                 .contains("  memtable_size: ")

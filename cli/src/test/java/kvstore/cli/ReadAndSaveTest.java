@@ -110,7 +110,7 @@ class ReadAndSaveTest {
     void damageThatALineOfAFileMeetsIsItsStatus() throws IOException {
         Path file = write("copy.kv", "CHECKPOINT " + temporary + "\n");
 
-        assertThat(run.input(":read " + file + "\n").kv()).isEqualTo(4);
+        assertThat(run.input(":read " + file + "\n").kv("--create")).isEqualTo(4);
         assertThat(run.errors()).contains("copy.kv line 1: ", "not empty");
     }
 
@@ -159,7 +159,7 @@ class ReadAndSaveTest {
     void saveOverwritesAFileOnlyWithReplace() throws IOException {
         Path file = write("precious", "precious");
 
-        assertThat(run.input("COUNT\n:save " + file + "\n").kv()).isEqualTo(4);
+        assertThat(run.input("COUNT\n:save " + file + "\n").kv("--create")).isEqualTo(4);
         assertThat(run.errors()).contains("exists already", ":save --replace " + file);
         assertThat(file).content().isEqualTo("precious");
         assertThat(run.input("COUNT\n:save --replace " + file + "\n").kv()).isZero();

@@ -80,14 +80,15 @@ class SwitchesTest {
     void invalidInputIsReportedAndTheNextLineStillRuns(String lineAndAnswer) {
         String[] parts = lineAndAnswer.split("\\|", -1);
 
-        assertThat(run.input(":hex on\n" + parts[0] + "\nCOUNT\n").kv()).isEqualTo(2);
+        assertThat(run.input(":hex on\n" + parts[0] + "\nCOUNT\n").kv("--create"))
+                .isEqualTo(2);
         assertThat(run.errors()).startsWith("kv: line 2: ").contains(parts[1]).hasLineCount(1);
         assertThat(run.output()).endsWith("🔢 0 entries\n");
     }
 
     @Test
     void linesThatBeginWithAHashAreForPeople() {
-        assertThat(run.input("# PUT a 1\n#\nCOUNT\n").kv()).isZero();
+        assertThat(run.input("# PUT a 1\n#\nCOUNT\n").kv("--create")).isZero();
         assertThat(run.output()).isEqualTo("🔢 0 entries\n");
     }
 

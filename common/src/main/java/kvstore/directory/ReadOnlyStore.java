@@ -48,7 +48,7 @@ public final class ReadOnlyStore extends ForwardingStore {
         }
         requireNoWriter(directory, disk);
         Map<String, FileIdentity> files = storeFiles(directory, disk);
-        if (!files.containsKey(FileNames.STORE)) {
+        if (files.isEmpty()) { // if only some files are missing, the engine names them
             throw new FileSystemException(directory.toString(), null, "is not a store: it has no STORE file");
         }
         StoreOptions inMemory = options.withDisk(new OverlayDisk(disk, directory, files.keySet()))
@@ -184,6 +184,6 @@ public final class ReadOnlyStore extends ForwardingStore {
 
     private UnsupportedOperationException readOnly() {
         return new UnsupportedOperationException(
-                "the store was opened read-only; use StorageEngine.open to write: directory=" + directory);
+                "the store was opened read-only, and cannot be changed: directory=" + directory);
     }
 }

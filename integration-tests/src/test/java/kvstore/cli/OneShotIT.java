@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kvstore.cli.terminal.RootAccess;
+import kvstore.programs.Privileges;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,7 +118,47 @@ class OneShotIT {
         KvProcess.Ended ended = kv.shell("{ \"$KV\" scan; echo \"status $?\" >&2; } | head -n 1");
 
         assertThat(ended.out()).isEqualTo("key0\tvalue number 0\n");
-        assertThat(ended.err()).isEqualTo("status 0\n");
+        assertThat(ended.err()).isEqualTo("status 141\n");
+        assertThat(kv.shell("{ \"$KV\" export /dev/stdout; echo \"status $?\" >&2; } | head -n 1")
+                        .err())
+                .isEqualTo("status 141\n");
+    }
+
+    @Test
+    void scriptThatAClosedPipeStopsDoesNotSucceed() throws Exception {
+        Files.writeString(directory.resolve("script"), "PUT a 1\n".repeat(100_000));
+
+        KvProcess.Ended ended = new KvProcess(directory)
+                .shell("{ \"$KV\" --durability os < script; echo \"status $?\" >&2; } | head -n 1");
+
+        assertThat(ended.err())
+                .matches("kv: the output was closed, so the lines after line \\d+ were not run\nstatus 141\n");
+    }
+
+    @Test
+    void writeProtectedStoreCanBeRead() throws Exception {
+        String withoutRootsRights = "";
+        if (RootAccess.applies()) {
+            Privileges.require("a write-protected store", "setpriv", "--bounding-set=-dac_override", "true");
+            withoutRootsRights = "setpriv --bounding-set=-dac_override ";
+        }
+
+        KvProcess.Ended ended = new KvProcess(directory).shell("""
+                "$KV" put a 1 && chmod -R a-w data
+                %1$s"$KV" get a
+                printf 'GET a\\nPUT a 2\\n' | %1$s"$KV"
+                chmod -R u+w data
+                """.formatted(withoutRootsRights));
+
+        assertThat(ended.out()).isEqualTo("1📦 1\n");
+        assertThat(ended.err()).startsWith("kv: line 2: the store was opened read-only");
+    }
+
+    @Test
+    void completionKeepsTheFileNamesOfBash() throws Exception {
+        String script = new KvProcess(directory).kv("completion", "bash").out();
+
+        assertThat(script).contains("complete -F _complete_kv -o default").doesNotContain("+o default");
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @GateTest
 class TranslatedErrorsIT {
     @Test
-    void aBrokenPipeIsNoError(@TempDir Path directory) throws Exception {
+    void aBrokenPipeNeedsNoMessage(@TempDir Path directory) throws Exception {
         KvProcess kv = inFrench(directory);
         assertThat(kv.input("k\t" + "v".repeat(1 << 20) + "\n")
                         .kv("import", "-", "--format", "lines")
@@ -22,7 +22,7 @@ class TranslatedErrorsIT {
 
         KvProcess.Ended ended = kv.input("").shell("{ \"$KV\" get k; echo \"status $?\" >&2; } | true");
 
-        assertThat(ended.err()).isEqualTo("status 0\n");
+        assertThat(ended.err()).isEqualTo("status 141\n");
     }
 
     @Test

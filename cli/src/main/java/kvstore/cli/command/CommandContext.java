@@ -2,12 +2,11 @@ package kvstore.cli.command;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
-import kvstore.StoreOptions;
 import kvstore.cli.store.RequiredEngine;
 import kvstore.cli.store.ScanIsolation;
 import kvstore.cli.store.StoreLocation;
@@ -105,10 +104,6 @@ public final class CommandContext {
 
     /** Opens the store in the local directory, even if it is a standby. */
     public KeyValueStore openHere() throws IOException {
-        return openHere(flags.storeOptions());
-    }
-
-    private KeyValueStore openHere(StoreOptions options) throws IOException {
         Path directory = flags.directoryPath();
         requireNoNode(directory);
         if (place() == StoreLocation.TAKEN && !flags.create) {
@@ -116,11 +111,25 @@ public final class CommandContext {
                     + " or a directory that is new or empty; --create creates one there anyway");
         }
         flags.tuning.requireSettingsOf(engine());
-        KeyValueStore store = engine().open(directory, options);
+        return reportTornTail(engine().open(directory, flags.storeOptions()), "truncated");
+    }
+
+    /** A learner's engine may write anywhere during recovery, so it opens its store normally, without compaction. */
+    private KeyValueStore openReadOnly() throws IOException {
+        return flags.mine
+                ? reportTornTail(
+                        engine().open(
+                                        flags.directoryPath(),
+                                        flags.storeOptions().withoutCompaction()),
+                        "truncated")
+                : reportTornTail(engine().openReadOnly(flags.directoryPath(), flags.storeOptions()), "ignored");
+    }
+
+    private KeyValueStore reportTornTail(KeyValueStore store, String treatment) {
         long cutOff = store.stats().value("torn_tail").orElse(0);
         if (cutOff > 0) {
-            note("kv: the log ended in " + cutOff + " bytes of an incomplete record, which were truncated:"
-                    + " either a crash interrupted a write, or the last record was corrupt");
+            note("kv: the log ended in " + cutOff + " bytes of an incomplete record, which were " + treatment
+                    + ": either a crash interrupted a write, or the last record was corrupt");
         }
         return store;
     }
@@ -151,14 +160,17 @@ public final class CommandContext {
         return RemoteStores.openWithVersions(address, flags.login(), flags.sharded);
     }
 
-    /** Opens an existing store. A missing one is an error, because an empty result would hide a mistyped path. */
+    /**
+     * Opens an existing store read-only, beside any other readers. A missing store is an error, because an empty result
+     * would hide a mistyped path.
+     */
     public KeyValueStore openToRead() throws IOException {
         return requireWhole(openStoreOrShardToRead());
     }
 
-    /** Like {@link #openToRead}, but accepts the directory of one sharded server. Neither compacts the store. */
+    /** Like {@link #openToRead}, but accepts the directory of one sharded server. */
     public KeyValueStore openStoreOrShardToRead() throws IOException {
-        return openExisting("read", StoreOptions::withoutCompaction);
+        return openExisting("read", true);
     }
 
     /**
@@ -167,33 +179,37 @@ public final class CommandContext {
      * @param what the operation, for the error message, such as {@code flush}
      */
     public KeyValueStore openExisting(String what) throws IOException {
-        return openExisting(what, UnaryOperator.identity());
+        return openExisting(what, false);
     }
 
-    private KeyValueStore openExisting(String what, UnaryOperator<StoreOptions> adjust) throws IOException {
+    private KeyValueStore openExisting(String what, boolean readOnly) throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
             return RemoteStores.open(server.get(), flags.login(), flags.sharded, this::note);
         }
+        requireExisting(what);
+        checkRole();
+        return readOnly ? openReadOnly() : openHere();
+    }
+
+    private void requireExisting(String what) throws IOException {
         requireNoNode(flags.directoryPath());
         flags.tuning.requireSettingsOf(engine()); // a mistyped option is reported before a missing store
         requireStore(what);
-        return openCopyToRead(adjust.apply(flags.storeOptions()));
     }
 
-    /** Opens a local store for reading. If it is not the primary, warns that its data may be stale. */
-    private KeyValueStore openCopyToRead(StoreOptions options) throws IOException {
+    /** Rejects an unfinished copy. If the local store is not the primary, warns that its data may be stale. */
+    private void checkRole() throws IOException {
         Path directory = flags.directoryPath();
         Optional<Role> role = Standbys.roleOf(directory, flags.storeOptions().disk());
         if (role.isEmpty() || role.get() == Role.LEADER) {
-            return openHere(options);
+            return;
         }
         if (role.get() == Role.COPYING) {
             throw new IOException(directory + " is an unfinished copy, which lacks keys; resume it with 'kv follow'");
         }
         String what = role.get() == Role.REPLACED ? "was replaced by a standby" : "is a standby";
         note("kv: " + directory + " " + what + ": reads may be stale");
-        return openHere(options);
     }
 
     /**
@@ -239,10 +255,36 @@ public final class CommandContext {
         return flags.sharded ? ScanIsolation.DOUBLE_COLLECT : ScanIsolation.SNAPSHOT;
     }
 
-    /** Opens an existing store for {@code explain}. A newly created, empty store would have nothing to show. */
+    /** Like {@link #openToRead}, but only for a local store, because a server does not report its steps. */
     public KeyValueStore openToExplain() throws IOException {
         requireStore("explain");
-        return openStoreOrShard();
+        return openStoreOrShardToRead();
+    }
+
+    /**
+     * Like {@link #open}, but creates a store only with {@code --create}: success in a new one would hide a mistyped path.
+     *
+     * @param what the operation, for the error message, such as {@code delete}
+     */
+    public KeyValueStore openToChange(String what) throws IOException {
+        if (flags.server().isEmpty() && !flags.create) {
+            requireExisting(what);
+        }
+        return open();
+    }
+
+    /** Returns whether {@link #open} would create a store that the user has not asked for with {@code --create}. */
+    public boolean lacksStore() throws IOException {
+        if (flags.server().isPresent() || flags.create) {
+            return false;
+        }
+        flags.tuning.requireSettingsOf(engine());
+        return place() == StoreLocation.FREE;
+    }
+
+    /** Returns whether the store is in a directory that this process cannot write. */
+    public boolean isWriteProtected() throws IOException {
+        return flags.server().isEmpty() && place() == StoreLocation.STORE && !Files.isWritable(flags.directoryPath());
     }
 
     /**

@@ -16,10 +16,8 @@ import kvstore.cli.terminal.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kv delete KEY} and {@code kv delete --prefix P}. */
 @Command(
@@ -37,16 +35,10 @@ import picocli.CommandLine.Spec;
         })
 @Uses(STORE)
 public final class DeleteCommand implements Callable<Integer> {
-    private static final String PREFIX = "--prefix";
-
     private final CommandContext context;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    CommandSpec command;
-
     @Option(
-            names = PREFIX,
+            names = "--prefix",
             paramLabel = "P",
             parameterConsumer = KeyArgument.class,
             description = "Delete all keys with this prefix. This cannot be undone.")
@@ -68,14 +60,9 @@ public final class DeleteCommand implements Callable<Integer> {
         if (prefix != null) {
             return deletePrefix(CommandContext.bytes("prefix", prefix));
         }
-        if (words.equals(List.of(PREFIX))
-                && !command.root().commandLine().getParseResult().originalArgs().contains("--")) {
-            throw new IllegalArgumentException(
-                    "--prefix needs a value; to delete the key of that name, put -- before it");
-        }
         byte[] key = SingleKeyParser.of("delete", words);
         Limits.checkKey(key);
-        try (KeyValueStore store = context.open()) {
+        try (KeyValueStore store = context.openToChange("delete")) {
             store.delete(key);
         }
         context.noteDone(context.flags().style().deleted());
@@ -87,10 +74,7 @@ public final class DeleteCommand implements Callable<Integer> {
             throw new IllegalArgumentException("delete takes either a key or --prefix; quote a prefix with spaces");
         }
         PrefixDeletion deletion = new PrefixDeletion(prefix, context.hasRangeTombstones());
-        if (context.flags().server().isEmpty()) {
-            context.requireStore("delete");
-        }
-        try (KeyValueStore store = context.open()) {
+        try (KeyValueStore store = context.openToChange("delete")) {
             if (!deletion.matchesAnyKey(store)) {
                 context.note("kv: " + deletion.noMatch());
                 return ExitStatus.DONE;

@@ -4,46 +4,50 @@ import java.io.IOException;
 import java.util.List;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** The key and value arguments of a command. */
+/** The key and value arguments of a command, which {@link KeyValueSplitter} must wrap. */
 public final class KeyAndValue {
-    private final byte[] key;
-    private final byte[] value;
+    static final String STDIN = "--stdin";
 
-    private KeyAndValue(byte[] key, byte[] value) {
-        this.key = key;
-        this.value = value;
-    }
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "KEY VALUE",
+            description = "The key and its value; - reads the value from standard input, except after --.")
+    List<String> words = List.of();
 
-    /** Reads the value from standard input if it is {@code -}. */
-    public static KeyAndValue of(String command, List<String> words, CommandContext context) throws IOException {
-        if (words.size() < 2) {
+    @Option(names = STDIN, description = "Read the value from standard input, like -.")
+    boolean readsInput;
+
+    /**
+     * Returns the key, after checking the number of arguments.
+     *
+     * @param command the command's name, for error messages
+     */
+    public byte[] key(String command) {
+        int count = words.size() + (readsInput ? 1 : 0);
+        if (count < 2) {
             throw new IllegalArgumentException(
                     command + " takes a key and a value: kv " + command + " KEY VALUE, or kv " + command
                             + " KEY - to read the value from a pipe" + KeyValueSplitter.DASHES_HINT);
         }
-        if (words.size() > 2) {
-            throw new IllegalArgumentException(command + " takes one key and one value, but got " + words.size()
+        if (count > 2) {
+            throw new IllegalArgumentException(command + " takes one key and one value, but got " + count
                     + " words; quote the value, as in kv " + command + " KEY 'a value', or pipe it: … | kv " + command
                     + " KEY -");
         }
-        byte[] key = CommandContext.bytes("key", words.get(0));
+        byte[] key = CommandContext.bytes("key", words.getFirst());
         Limits.checkKey(key);
-        byte[] value = words.get(1).equals("-") ? standardInput(context) : CommandContext.bytes("value", words.get(1));
-        Limits.checkValue(value);
-        return new KeyAndValue(key, value);
-    }
-
-    public byte[] key() {
         return key;
     }
 
-    public byte[] value() {
+    /** Returns the value. Call it once, after {@link #key}. One byte beyond the limit is enough to reject the input. */
+    public byte[] readValue(CommandContext context) throws IOException {
+        byte[] value = readsInput
+                ? context.environment().in().readNBytes(Limits.MAX_VALUE_BYTES + 1)
+                : CommandContext.bytes("value", words.getLast());
+        Limits.checkValue(value);
         return value;
-    }
-
-    /** Reads at most one byte more than the maximum value size, which is enough to reject an oversized value. */
-    private static byte[] standardInput(CommandContext context) throws IOException {
-        return context.environment().in().readNBytes(Limits.MAX_VALUE_BYTES + 1);
     }
 }

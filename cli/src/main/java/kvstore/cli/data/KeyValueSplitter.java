@@ -1,32 +1,32 @@
 package kvstore.cli.data;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Stack;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 
 /**
- * Separates a command's key and value from its options before picocli parses them. Picocli would take a value such as
- * {@code -h} for an option.
+ * Separates a command's key and value from its options before picocli parses them. Picocli would reject a value such as
+ * {@code -hello} as an unknown option.
  *
  * <ol>
- *   <li>If the command's number of words is left without the store's options, those words are the key and the value.
- *   <li>Otherwise the key is the first word after any options, the value is the word after the key, and only options
- *       may follow.
- *   <li>After {@code --} nothing is an option. {@code --help} is one only if it stands alone.
+ *   <li>Before {@code --}, an option of the command is never a key or a value, so it cannot take the place of an empty
+ *       shell variable. The value {@code -} means {@code --stdin}.
+ *   <li>After {@code --}, every argument is a key or a value.
+ *   <li>Help is shown only if nothing else is asked for, because status 0 must mean that the operation has run.
  * </ol>
  */
 public final class KeyValueSplitter implements IParameterPreprocessor {
     /** Added to the error for a missing word: an option may have been meant as a key. */
-    static final String DASHES_HINT = "; put -- before a key that looks like an option";
+    static final String DASHES_HINT = "; put -- before a key or value that looks like an option";
 
     private static final String END_OF_OPTIONS = "--";
 
@@ -47,98 +47,66 @@ public final class KeyValueSplitter implements IParameterPreprocessor {
         return line;
     }
 
-    /** The arguments, separated. */
-    private record Parts(List<String> options, List<String> words) {
-        Parts() {
-            this(new ArrayList<>(), new ArrayList<>());
-        }
-    }
-
     @Override
     public boolean preprocess(
             Stack<String> arguments, CommandSpec command, @Nullable ArgSpec none, Map<String, Object> information) {
-        List<String> given = new ArrayList<>(arguments);
-        Collections.reverse(given); // the top of the stack is the first argument
-        Parts parts = optionsTakenOut(given, command);
-        if (asksForHelp(parts.words(), command) && !given.contains(END_OF_OPTIONS)) {
-            return false;
+        List<String> options = new ArrayList<>();
+        List<String> words = new ArrayList<>();
+        while (!arguments.isEmpty() && !arguments.peek().equals(END_OF_OPTIONS)) {
+            String argument = arguments.pop();
+            OptionSpec option = command.optionsMap().get(argument);
+            if (option != null) {
+                options.add(argument);
+                if (option.arity().max() > 0) {
+                    options.add(valueOf(option, arguments, command));
+                }
+            } else if (isOptionWithValue(argument, command)) {
+                options.add(argument);
+            } else if (count == 2 && words.size() == 1 && argument.equals("-")) {
+                options.add(KeyAndValue.STDIN);
+            } else {
+                words.add(argument);
+            }
         }
-        if (parts.words().size() != count) {
-            parts = wordsInARow(given, command).orElse(parts);
+        if (!arguments.isEmpty()) {
+            arguments.pop();
+            words.addAll(arguments.reversed()); // the top of the stack is the first argument
+        }
+        for (String option : options) {
+            rejectAmbiguousHelp(option, words, command);
         }
         arguments.clear();
-        arguments.addAll(parts.words());
-        arguments.add(0, END_OF_OPTIONS);
-        arguments.addAll(0, parts.options());
-        Collections.reverse(arguments);
+        arguments.addAll(words.reversed());
+        arguments.add(END_OF_OPTIONS);
+        arguments.addAll(options.reversed());
         return false; // picocli parses the new arguments
     }
 
-    private Parts optionsTakenOut(List<String> given, CommandSpec command) {
-        Parts parts = new Parts();
-        int at = 0;
-        while (at < given.size()) {
-            if (given.get(at).equals(END_OF_OPTIONS)) {
-                parts.words().addAll(given.subList(at + 1, given.size()));
-                break;
-            }
-            int length = optionLength(given, at, command);
-            if (length == 0 && isWithItsValue(given.get(at), command)) {
-                length = 1;
-            }
-            (length == 0 ? parts.words() : parts.options()).addAll(given.subList(at, at + Math.max(1, length)));
-            at += Math.max(1, length);
+    private static String valueOf(OptionSpec option, Stack<String> arguments, CommandSpec command) {
+        if (arguments.isEmpty() || command.optionsMap().containsKey(arguments.peek())) {
+            throw new MissingParameterException(command.commandLine(), List.of(option), "");
         }
-        return parts;
+        return arguments.pop();
     }
 
-    /** Rule 2; empty if there are too few words, or something else than options after them. */
-    private Optional<Parts> wordsInARow(List<String> given, CommandSpec command) {
-        int first = 0;
-        while (first < given.size() && optionLength(given, first, command) > 0) {
-            first += optionLength(given, first, command);
+    /** Returns whether the argument has the form {@code --data=DIR} or {@code -dDIR}. */
+    private static boolean isOptionWithValue(String argument, CommandSpec command) {
+        int equals = argument.indexOf('=');
+        if (equals > 0 && command.optionsMap().containsKey(argument.substring(0, equals))) {
+            return true;
         }
-        int end = first + count;
-        if (end > given.size() || given.get(first).equals(END_OF_OPTIONS)) {
-            return Optional.empty();
-        }
-        Parts after = optionsTakenOut(given.subList(end, given.size()), command);
-        List<String> options = new ArrayList<>(given.subList(0, first));
-        options.addAll(after.options());
-        return after.words().isEmpty() ? Optional.of(new Parts(options, given.subList(first, end))) : Optional.empty();
-    }
-
-    /**
-     * Returns how many arguments the store option at this position occupies, including its value; 0 if the argument is
-     * not such an option.
-     */
-    private static int optionLength(List<String> given, int at, CommandSpec command) {
-        String argument = given.get(at);
-        int value = argument.indexOf('=');
-        OptionSpec option = command.optionsMap().get(value < 0 ? argument : argument.substring(0, value));
-        if (option == null || isHelp(option)) {
-            return 0;
-        }
-        if (value >= 0 || option.arity().max() == 0) {
-            return 1;
-        }
-        boolean hasValue = at + 1 < given.size() && !command.optionsMap().containsKey(given.get(at + 1));
-        return hasValue ? 2 : 0;
-    }
-
-    /** Whether the argument is a short option with its value attached, as in {@code -dDIR}. */
-    private static boolean isWithItsValue(String argument, CommandSpec command) {
         OptionSpec option = argument.length() > 2 ? command.optionsMap().get(argument.substring(0, 2)) : null;
         return option != null && option.arity().max() > 0;
     }
 
-    /** {@code -h} alone asks for help only if the command needs more than one word. */
-    private boolean asksForHelp(List<String> words, CommandSpec command) {
-        OptionSpec option = words.size() == 1 ? command.optionsMap().get(words.get(0)) : null;
-        return option != null && isHelp(option) && (count > 1 || words.get(0).startsWith("--"));
-    }
-
-    private static boolean isHelp(OptionSpec option) {
-        return option.usageHelp() || option.versionHelp();
+    /** In {@code kv get -h}, a person wants help and a script wants a key, so the help accompanies a usage error. */
+    private void rejectAmbiguousHelp(String name, List<String> words, CommandSpec command) {
+        OptionSpec option = command.optionsMap().get(name);
+        boolean isHelp = option != null && (option.usageHelp() || option.versionHelp());
+        if (isHelp && (!words.isEmpty() || (count == 1 && !name.startsWith("--")))) {
+            CommandLine line = command.commandLine();
+            line.usage(line.getErr(), CommandLine.Help.Ansi.OFF);
+            throw new ParameterException(line, name + " is an option, so nothing was done" + DASHES_HINT);
+        }
     }
 }

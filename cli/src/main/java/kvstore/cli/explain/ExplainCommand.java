@@ -106,11 +106,8 @@ public final class ExplainCommand extends CommandGroup {
     @Command(name = "put", description = "Sets the value of a key, and shows the steps.")
     @Uses(STORE)
     static final class Put extends Operation {
-        @Parameters(
-                arity = "0..*",
-                paramLabel = "KEY VALUE",
-                description = "The key and its value; - reads it from standard input.")
-        List<String> words = List.of();
+        @Mixin
+        KeyAndValue given = new KeyAndValue();
 
         Put(CommandContext context) {
             super(context);
@@ -118,9 +115,10 @@ public final class ExplainCommand extends CommandGroup {
 
         @Override
         public Integer call() throws IOException {
-            KeyAndValue given = KeyAndValue.of("explain put", words, context);
+            byte[] key = given.key("explain put");
+            byte[] value = given.readValue(context);
             try (KeyValueStore store = context.open()) {
-                return print(ExplainedOperation.put(store, given.key(), given.value()));
+                return print(ExplainedOperation.put(store, key, value));
             }
         }
     }
@@ -139,7 +137,8 @@ public final class ExplainCommand extends CommandGroup {
         public Integer call() throws IOException {
             byte[] key = SingleKeyParser.of("explain delete", words);
             Limits.checkKey(key);
-            try (KeyValueStore store = context.openToExplain()) {
+            context.requireStore("explain");
+            try (KeyValueStore store = context.openStoreOrShard()) {
                 return print(ExplainedOperation.delete(store, key));
             }
         }

@@ -56,7 +56,10 @@ final class ExplainVerb implements Verb {
         return switch (verb.toUpperCase(Locale.ROOT)) {
             case "GET" -> ExplainedOperation.get(session.store(this), rest.onlyKey(this));
             case "DELETE", "DEL" -> ExplainedOperation.delete(session.store(this), rest.onlyKey(this));
-            case "PUT", "SET" -> put(rest, session);
+            case "PUT", "SET" -> {
+                RedisSetOptions.reject(verb, rest);
+                yield put(rest, session);
+            }
             case "SCAN" -> {
                 ScanRequest scan = ScanRequest.of(rest);
                 long limit = scan.limit().orElse(LIMIT);
@@ -73,6 +76,6 @@ final class ExplainVerb implements Verb {
             throw new IllegalArgumentException("EXPLAIN PUT needs a key and a value: " + usage());
         }
         Limits.checkKey(rest.key());
-        return ExplainedOperation.put(session.store(this), rest.key(), rest.value());
+        return ExplainedOperation.put(session.storeForPut(this), rest.key(), rest.value());
     }
 }

@@ -50,10 +50,13 @@ final class Interpreter {
         if (session.isTyped()) {
             requireUtf8(line);
         }
-        Verb verb = Verbs.named(new String(line, start, end - start, StandardCharsets.UTF_8));
+        String name = new String(line, start, end - start, StandardCharsets.UTF_8);
+        Verb verb = Verbs.named(name);
         byte[] rest = Arrays.copyOfRange(line, Whitespace.skip(line, end), line.length);
+        Arguments arguments = new Arguments(rest, session.isOn(Switch.HEX));
+        RedisSetOptions.reject(name, arguments);
         long started = System.nanoTime();
-        Verb.Then then = verb.run(new Arguments(rest, session.isOn(Switch.HEX)), session);
+        Verb.Then then = verb.run(arguments, session);
         if (verb.isSaved()) {
             session.lines().add(line);
         }

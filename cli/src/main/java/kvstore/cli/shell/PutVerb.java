@@ -54,11 +54,11 @@ final class PutVerb implements Verb {
             return Then.CONTINUE;
         }
         if (!session.isOn(Switch.EXPLAIN)) {
-            session.store(this).put(arguments.key(), arguments.value());
+            session.storeForPut(this).put(arguments.key(), arguments.value());
             session.answers().say(session.answers().style().ok());
             return Then.CONTINUE;
         }
-        ExplainedOperation told = ExplainedOperation.put(session.store(this), arguments.key(), arguments.value());
+        ExplainedOperation told = ExplainedOperation.put(session.storeForPut(this), arguments.key(), arguments.value());
         session.answers().say(session.answers().style().ok());
         session.explain(told);
         return Then.CONTINUE;

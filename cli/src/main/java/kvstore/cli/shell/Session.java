@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of a shell session: the store, transaction, output, switches, recorded lines and scan position. */
 public final class Session {
-    private final KeyValueStore store;
+    private final SessionStore store;
     private final boolean rangeTombstones;
     private final ScanIsolation isolation;
     private final ShellTransaction transaction;
@@ -39,12 +39,12 @@ public final class Session {
      * @param source the input, which also provides the screen size if there is a screen
      */
     public Session(KeyValueStore store, ShellOutput answers, LineSource source) {
-        this(store, false, ScanIsolation.DIRECT, answers, source);
+        this(SessionStore.of(store), false, ScanIsolation.DIRECT, answers, source);
     }
 
     /** @param rangeTombstones whether the store deletes ranges with range tombstones */
     Session(
-            KeyValueStore store,
+            SessionStore store,
             boolean rangeTombstones,
             ScanIsolation isolation,
             ShellOutput answers,
@@ -63,26 +63,36 @@ public final class Session {
     }
 
     /** Returns the store. Throws inside a transaction, so that no verb can bypass it. */
-    KeyValueStore store(Verb verb) {
+    KeyValueStore store(Verb verb) throws IOException {
+        requireNoTransaction(verb);
+        return store.existing();
+    }
+
+    /** Like {@link #store}, but creates a missing store. */
+    KeyValueStore storeForPut(Verb verb) throws IOException {
+        requireNoTransaction(verb);
+        return store.createIfMissing();
+    }
+
+    private void requireNoTransaction(Verb verb) {
         if (transaction.isBegun()) {
             throw new IllegalArgumentException(
                     verb.name() + " cannot run inside a transaction; end it with COMMIT or ROLLBACK first");
         }
-        return store;
     }
 
     /** Returns the open transaction, or the store if there is none. */
-    Reader reader() {
-        return transaction.current().map(Reader.class::cast).orElse(store);
+    Reader reader() throws IOException {
+        return transaction.current().map(Reader.class::cast).orElse(store.existing());
     }
 
     /** Opens a cursor that shows one instant. */
     Cursor scan(KeyRange range, ScanIsolation.Scan scan) throws IOException {
-        return transaction.current().isPresent() ? scan.open(reader()) : isolation.open(store, range, scan);
+        return transaction.current().isPresent() ? scan.open(reader()) : isolation.open(store.existing(), range, scan);
     }
 
-    StoreStats stats() {
-        return store.stats();
+    StoreStats stats() throws IOException {
+        return store.existing().stats();
     }
 
     ShellTransaction transaction() {

@@ -36,6 +36,13 @@ public final class Shell {
             } catch (IllegalArgumentException e) {
                 report(e);
             }
+        } catch (OutputClosedException e) {
+            // Without pipefail, the status is lost. Waiting for more input could block forever.
+            if (!lines.mayWait() && lines.next() != null) {
+                session.answers()
+                        .warn("the output was closed, so the lines after line " + lineNumber + " were not run");
+            }
+            throw e;
         }
         session.answers().flush();
         return worstStatus;

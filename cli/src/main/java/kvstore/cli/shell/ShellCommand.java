@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
             "",
             "Data goes to standard output, everything else to standard error.",
             "Exit status: 0 success, 1 key not found, 2 usage error, 3 corrupt data, 4 I/O error or the"
-                    + " store is open elsewhere, 70 the build failed or the program has a bug.",
+                    + " store is open elsewhere, 70 the build failed or the program has a bug, 141 the output pipe was closed.",
             "NO_COLOR is respected. KV_JAVA_OPTS holds options for Java, such as -Xmx2g.",
             "'kv COMMAND --help' describes a command."
         })
@@ -53,12 +53,13 @@ public final class ShellCommand implements Callable<Integer> {
         Environment environment = context.environment();
         boolean interactive = listener() == ShellOutput.Listener.PERSON;
         StopRequest stop = new StopRequest();
-        try (KeyValueStore store = interactive ? stoppable(stop) : context.open()) {
+        try (SessionStore store = interactive ? SessionStore.of(stoppable(stop)) : storeOfScript()) {
             if (interactive) {
                 banner(context.out(), flags.style());
             }
-            try (LineSource lines =
-                    interactive ? LineEditor.open(environment, store, stop) : new PipedLines(environment.in())) {
+            try (LineSource lines = interactive
+                    ? LineEditor.open(environment, store.existing(), stop)
+                    : new PipedLines(environment.in())) {
                 ShellOutput answers = new ShellOutput(context.out(), environment.err(), flags.style(), listener());
                 int status = new Shell(new Session(
                                 store, context.hasRangeTombstones(), context.scanIsolation(), answers, lines))
@@ -70,7 +71,17 @@ public final class ShellCommand implements Callable<Integer> {
 
     private KeyValueStore stoppable(StopRequest stop) throws IOException {
         boolean rangeTombstones = context.hasRangeTombstones();
-        return new StoppableStore(context.open(), stop, rangeTombstones);
+        return new StoppableStore(open(), stop, rangeTombstones);
+    }
+
+    private SessionStore storeOfScript() throws IOException {
+        return context.lacksStore()
+                ? new SessionStore(create -> create ? context.open() : context.openToChange("read or change"))
+                : SessionStore.of(open());
+    }
+
+    private KeyValueStore open() throws IOException {
+        return context.isWriteProtected() ? context.openToRead() : context.open();
     }
 
     private ShellOutput.Listener listener() {

@@ -53,7 +53,13 @@ public final class ShellLineCommand implements Callable<Integer> {
                             : ShellOutput.Listener.PROGRAM);
             String line = words.contains(HELP) ? "HELP " + verb : verb + " " + String.join(" ", words);
             ShellWords.run(
-                    line, new Session(store, context.hasRangeTombstones(), context.scanIsolation(), answers, none));
+                    line,
+                    new Session(
+                            SessionStore.of(store),
+                            context.hasRangeTombstones(),
+                            context.scanIsolation(),
+                            answers,
+                            none));
         }
         return ExitStatus.DONE;
     }

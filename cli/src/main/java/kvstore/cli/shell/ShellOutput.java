@@ -78,6 +78,11 @@ public final class ShellOutput {
         }
     }
 
+    /** Prints a message to standard error, even if standard output has failed. */
+    void warn(String message) {
+        err.println("kv: " + message);
+    }
+
     /** Prints a value on one line: escaped on a terminal, unchanged otherwise. */
     void value(byte[] value, boolean hex) throws IOException {
         out.print(style.valuePrefix());

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import kvstore.ConflictException;
-import kvstore.KeyValueStore;
 import kvstore.StoreTransaction;
 import kvstore.TransactionTimeoutException;
 import kvstore.cli.terminal.Failures;
@@ -22,7 +21,7 @@ final class ShellTransaction implements Closeable {
     /** Long enough for a person who types the commands. */
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private final KeyValueStore store;
+    private final SessionStore store;
 
     /** Whether the session is between {@code BEGIN} and {@code COMMIT} or {@code ROLLBACK}. */
     private boolean begun;
@@ -30,7 +29,7 @@ final class ShellTransaction implements Closeable {
     /** {@code null} if there is no transaction, or if it is aborted. */
     private @Nullable StoreTransaction open;
 
-    ShellTransaction(KeyValueStore store) {
+    ShellTransaction(SessionStore store) {
         this.store = store;
     }
 
@@ -55,7 +54,7 @@ final class ShellTransaction implements Closeable {
     }
 
     void start() throws IOException {
-        open = store.beginTransaction(TIMEOUT);
+        open = store.createIfMissing().beginTransaction(TIMEOUT);
     }
 
     /** Returns the open transaction, or empty if there is none. Throws if the transaction is aborted. */

@@ -20,5 +20,8 @@ public final class ExitStatus {
     /** The command to run was not found, as in POSIX shells. */
     public static final int NO_COMMAND = 127;
 
+    /** The reader of the output has exited. POSIX shells report the same status for a process killed by SIGPIPE. */
+    public static final int BROKEN_PIPE = 141;
+
     private ExitStatus() {}
 }

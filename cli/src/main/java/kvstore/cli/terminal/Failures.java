@@ -27,11 +27,11 @@ public final class Failures {
 
     private Failures() {}
 
-    /** Returns the exit status for a failure. A broken output pipe counts as success. */
+    /** Returns the exit status for a failure. */
     public static int status(Throwable failure) {
         Throwable cause = unwrapped(failure);
         if (cause instanceof OutputClosedException) {
-            return ExitStatus.DONE;
+            return ExitStatus.BROKEN_PIPE;
         }
         if (cause instanceof LocatedFailure inFile) {
             return status(inFile.failure());

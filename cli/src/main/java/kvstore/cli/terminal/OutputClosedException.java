@@ -2,7 +2,7 @@ package kvstore.cli.terminal;
 
 import java.io.IOException;
 
-/** Signals a broken pipe: the reader closed the output early, as {@code head} does. This is not an error. */
+/** Signals a broken pipe: the reader closed the output early, as {@code head} does. It needs no message. */
 public final class OutputClosedException extends IOException {
     private static final long serialVersionUID = 1L;
 
