@@ -2,6 +2,7 @@ package kvstore.cli.shell;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import kvstore.io.OperatingSystem;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.LineReader;
@@ -19,7 +20,7 @@ final class SuspendKey {
         if (!OperatingSystem.isWindows()) {
             Attributes normal = reader.getTerminal().getAttributes();
             Widget suspend = () -> press(reader, normal);
-            reader.getKeyMaps().get(LineReader.MAIN).bind(suspend, KeyMap.ctrl('Z'));
+            Objects.requireNonNull(reader.getKeyMaps().get(LineReader.MAIN)).bind(suspend, KeyMap.ctrl('Z'));
         }
     }
 
