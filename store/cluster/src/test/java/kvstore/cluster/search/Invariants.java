@@ -163,8 +163,10 @@ final class Invariants {
         String route = request.from() + ">" + request.to() + " ";
         String late = isLate ? "late " : "";
         switch (request.body()) {
-            case AppendEntriesRequestProto append -> votes.requireTerm(recipient, append.getLeaderTerm(), "follows");
-            case InstallSnapshotRequestProto offer -> votes.requireTerm(recipient, offer.getLeaderTerm(), "follows");
+            case AppendEntriesRequestProto append ->
+                votes.requireTerm(recipient, append.getLeaderTerm(), "responds to an append");
+            case InstallSnapshotRequestProto offer ->
+                votes.requireTerm(recipient, offer.getLeaderTerm(), "responds to a notification");
             default -> {}
         }
         if (response instanceof AppendEntriesReplyProto reply

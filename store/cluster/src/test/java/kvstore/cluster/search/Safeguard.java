@@ -41,7 +41,7 @@ enum Safeguard {
     SEND_LIMIT("no write is committed", new Edit("SendLimit", "RatisMembership.isChanging(members, log)", "false")),
     DURABLE_VOTE("has forgotten term", new Edit("RaftMetadata", "file(VOTE).write(keptVote);", "")),
     DURABLE_TERM(
-            "follows in term",
+            "responds to an append in term",
             new Edit("Transport", "vote().keepTerm(Math.max(leaderTerm, member.getInfo().getCurrentTerm()));", "")),
     DURABLE_ACKNOWLEDGEMENT(
             "before its fsync",
