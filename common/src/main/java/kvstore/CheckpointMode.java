@@ -6,8 +6,8 @@ package kvstore;
  */
 public enum CheckpointMode {
     /**
-     * Copies the files, so that corruption of one store cannot affect the other. {@code leveled} first reads each table
-     * to verify its checksums. XFS clones the files, which takes almost no space.
+     * Copies the files, so that corruption of one store cannot affect the other. Each table is first read to
+     * verify its checksums. XFS clones the files, which takes almost no space.
      */
     COPY,
 

@@ -144,8 +144,7 @@ public interface KeyValueStore extends Reader, Closeable {
     /**
      * Writes a consistent copy while the store is in use. The copy is a store of its own, which shares no file with
      * this one, and contains at least all writes that were acknowledged before the call. It needs as much space as the
-     * data, unless the file system clones files. If the call fails, it leaves no copy. With
-     * {@code leveled}, a corrupt table makes it fail.
+     * data, unless the file system clones files. If the call fails, it leaves no copy. A corrupt table makes it fail.
      *
      * @param directory is created; if it exists, it must be empty
      */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * checksum mismatch, and {@link #checkReadable} reports the cause.
  *
  * <p><b>Lifecycle.</b> {@link #close} unmaps the file, which frees its disk space if it was deleted. Accessing unmapped
- * memory would crash the process, so closing waits for the reads in progress (see {@link ReadCount}).
+ * memory throws an unchecked exception, so closing waits for the reads in progress (see {@link ReadCount}).
  */
 final class MappedReadFile implements ReadFile {
     /** A buffer is indexed by {@code int}, so a large file is mapped in segments of 1 GiB. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -40,11 +41,34 @@ final class Mapping {
         }
         Arena arena = Arena.ofShared();
         try {
-            return new Mapping(arena, channel.map(mode, position, size, arena));
+            return new Mapping(arena, map(channel, mode, position, size, arena));
         } catch (IOException | RuntimeException | Error e) {
             arena.close();
             COUNT.decrementAndGet();
             throw e;
+        }
+    }
+
+    /**
+     * Maps on a thread that is never interrupted. After an interrupt, the channel throws although it has mapped the
+     * region, which then belongs to no arena and keeps its file's disk space forever.
+     */
+    private static MemorySegment map(
+            FileChannel channel, FileChannel.MapMode mode, long position, long size, Arena arena) throws IOException {
+        FutureTask<MemorySegment> task = new FutureTask<>(() -> channel.map(mode, position, size, arena));
+        Thread.ofPlatform()
+                .name("kvstore-map")
+                .daemon()
+                .inheritInheritableThreadLocals(false)
+                .start(task);
+        try {
+            return BackgroundThreads.resultOf(task);
+        } catch (IllegalStateException failed) {
+            switch (failed.getCause()) {
+                case IOException e -> throw e;
+                case RuntimeException e -> throw e;
+                case null, default -> throw failed;
+            }
         }
     }
 

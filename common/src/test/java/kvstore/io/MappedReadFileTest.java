@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -52,6 +54,25 @@ class MappedReadFileTest {
             }
             assertThat(file.size()).isEqualTo(BYTES);
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void interruptsDuringAnOpenLeakNoMapping() throws Exception {
+        FutureTask<Path> opens = new FutureTask<>(() -> {
+            for (int i = 0; i < 200; i++) {
+                MappedReadFile.open(path, SEGMENT_BITS, residency).close();
+            }
+            return path.toRealPath();
+        });
+        Thread opener = Thread.ofPlatform().start(opens);
+        while (!opens.isDone()) {
+            opener.interrupt();
+            LockSupport.parkNanos(50_000); // leaves time between interrupts for the opener to reach the mapping
+        }
+
+        assertThat(Files.readString(Path.of("/proc/self/maps")))
+                .doesNotContain(opens.get().toString());
     }
 
     @Test

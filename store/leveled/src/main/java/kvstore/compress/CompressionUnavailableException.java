@@ -13,10 +13,15 @@ public final class CompressionUnavailableException extends IOException {
         super(
                 "the compression " + compression + " cannot be used here (" + System.getProperty("os.name") + ", "
                         + System.getProperty("os.arch") + "): its native library does not load (" + firstLine(cause)
-                        + "); it is unpacked in " + System.getProperty("java.io.tmpdir")
-                        + ": choose a directory where programs may run (KV_JAVA_OPTS=-Djava.io.tmpdir=DIR), or another"
-                        + " compression for new tables (--compression none)",
+                        + "); " + remedy(cause) + ", or another compression for new tables (--compression none)",
                 cause);
+    }
+
+    private static String remedy(Throwable cause) {
+        return cause instanceof IllegalCallerException
+                ? "Java denies native access: choose --enable-native-access=ALL-UNNAMED (com.github.luben.zstd_jni on the module path)"
+                : "it is unpacked in " + System.getProperty("java.io.tmpdir")
+                        + ": choose a directory where programs may run (KV_JAVA_OPTS=-Djava.io.tmpdir=DIR)";
     }
 
     /** Returns the first line of the message. The remaining lines list the other load attempts. */

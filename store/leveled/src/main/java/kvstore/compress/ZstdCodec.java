@@ -46,7 +46,7 @@ final class ZstdCodec implements BlockCodec {
         try {
             Native.load(); // must come first: a library class whose initializer fails stays unusable
             loaded = true;
-        } catch (LinkageError e) {
+        } catch (LinkageError | IllegalCallerException e) {
             throw new CompressionUnavailableException(compression(), e);
         }
     }

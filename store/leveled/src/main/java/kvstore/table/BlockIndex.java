@@ -19,7 +19,7 @@ import kvstore.sorted.TableSteps;
 final class BlockIndex {
     private static final int GROUP_BITS = 4;
 
-    /** All separators, concatenated. The first is empty, so it is not greater than any key. */
+    /** The shared prefix, followed by the rest of each separator. The first is empty, so it is not greater than any key. */
     private final byte[] separators;
 
     private final int[] separatorEnds;
@@ -45,15 +45,15 @@ final class BlockIndex {
     private final long[] groupStarts;
 
     private BlockIndex(byte[] separators, int[] separatorEnds, int[] ends, long[] groupStarts) {
-        this.separators = separators;
+        this.common = commonBytes(separators, separatorEnds);
+        this.separators = withPrefixOnce(separators, separatorEnds, common);
         this.separatorEnds = separatorEnds;
         this.ends = ends;
         this.groupStarts = groupStarts;
-        this.common = commonBytes();
         this.prefixes = new long[separatorEnds.length];
         for (int i = 1; i < prefixes.length; i++) {
-            int start = separatorEnds[i - 1] + common;
-            prefixes[i] = KeyPrefix.of(separators, start, separatorEnds[i] - start);
+            int start = separatorEnds[i - 1];
+            prefixes[i] = KeyPrefix.of(this.separators, start, separatorEnds[i] - start);
         }
         int count = prefixes.length;
         this.leastPrefix = count < 2 ? 0 : prefixes[1];
@@ -138,8 +138,17 @@ final class BlockIndex {
 
     /** Compares the separator of a block with a key. */
     int compareSeparator(int block, byte[] key) {
-        int start = block == 0 ? 0 : separatorEnds[block - 1];
-        return Arrays.compareUnsigned(separators, start, separatorEnds[block], key, 0, key.length);
+        if (block == 0) {
+            return -key.length;
+        }
+        int order = compareCommon(key);
+        return order == 0 ? compareRest(block, key) : -order;
+    }
+
+    /** Like {@link #compareSeparator}, for a key that starts with the shared prefix. */
+    private int compareRest(int block, byte[] key) {
+        return Arrays.compareUnsigned(
+                separators, separatorEnds[block - 1], separatorEnds[block], key, common, key.length);
     }
 
     /**
@@ -154,7 +163,7 @@ final class BlockIndex {
             int middle = (low + high) >>> 1;
             int order = Long.compareUnsigned(prefixes[middle], prefix);
             if (order == 0) {
-                order = compareSeparator(middle, key);
+                order = compareRest(middle, key);
             }
             if (order <= 0) {
                 low = middle + 1;
@@ -192,7 +201,7 @@ final class BlockIndex {
      * Returns the shared prefix length. The separators are sorted, so comparing the first non-empty one with the last
      * suffices.
      */
-    private int commonBytes() {
+    private static int commonBytes(byte[] separators, int[] separatorEnds) {
         int last = separatorEnds.length - 1;
         if (last < 1) {
             return 0;
@@ -201,6 +210,23 @@ final class BlockIndex {
         int mismatch = Arrays.mismatch(
                 separators, start, separatorEnds[1], separators, separatorEnds[last - 1], separatorEnds[last]);
         return mismatch < 0 ? separatorEnds[1] - start : mismatch;
+    }
+
+    /**
+     * Drops the shared prefix from all but the first non-empty separator, in place, and adjusts the ends. With long keys, it
+     * would make a partition so large that the cache could not keep it, nor therefore its blocks.
+     */
+    private static byte[] withPrefixOnce(byte[] separators, int[] separatorEnds, int common) {
+        int start = 0;
+        int used = common;
+        for (int i = 0; i < separatorEnds.length; i++) {
+            int rest = Math.max(0, separatorEnds[i] - start - common);
+            System.arraycopy(separators, start + common, separators, used, rest);
+            start = separatorEnds[i];
+            used += rest;
+            separatorEnds[i] = used;
+        }
+        return Arrays.copyOf(separators, used);
     }
 
     /**
@@ -257,8 +283,7 @@ final class BlockIndex {
         }
 
         BlockIndex build() {
-            int used = blocks == 0 ? 0 : separatorEnds[blocks - 1];
-            return new BlockIndex(Arrays.copyOf(separators, used), separatorEnds, ends, groupStarts);
+            return new BlockIndex(separators, separatorEnds, ends, groupStarts);
         }
     }
 }

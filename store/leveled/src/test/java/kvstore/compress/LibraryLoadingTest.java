@@ -39,10 +39,24 @@ class LibraryLoadingTest {
         assertThat(lines.subList(3, 5)).allSatisfy(line -> assertThat(line).contains("/nowhere/zstd.so"));
     }
 
+    @Test
+    void deniedNativeAccessIsReportedWithTheOptionThatAllowsIt() throws Exception {
+        assertThat(outputWith(List.of("--illegal-native-access=deny")))
+                .contains("LZ4 runs; zstd loaded: false")
+                .last()
+                .asString()
+                .contains("the compression ZSTD cannot be used here", "--enable-native-access=ALL-UNNAMED");
+    }
+
     private static List<String> output(List<String> options) throws Exception {
+        List<String> all = new ArrayList<>(options);
+        all.add("--enable-native-access=ALL-UNNAMED"); // otherwise Java adds a warning to the output
+        return outputWith(all);
+    }
+
+    private static List<String> outputWith(List<String> options) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("--enable-native-access=ALL-UNNAMED"); // otherwise Java adds a warning to the output
         command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Child.class.getName()));
         Process child = new ProcessBuilder(command).redirectErrorStream(true).start();

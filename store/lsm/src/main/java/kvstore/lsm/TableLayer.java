@@ -122,8 +122,8 @@ public interface TableLayer extends Closeable {
     /** Compacts all tables that may contain keys in the range, and waits for completion. */
     default void compact(KeyRange range) throws IOException {}
 
-    /** Called before a checkpoint copies a table. Throws if the layer finds the table corrupt. */
-    default void checkBeforeCopy(Path table) throws IOException {}
+    /** Called before a checkpoint copies a table. Throws if the table is corrupt. */
+    void checkBeforeCopy(Path table) throws IOException;
 
     /**
      * Writes the file that lists the set's tables into a directory that holds copies of them.

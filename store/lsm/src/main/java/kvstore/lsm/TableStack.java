@@ -11,6 +11,7 @@ import kvstore.directory.DataDirectory;
 import kvstore.directory.Inventory;
 import kvstore.directory.InventoryFile;
 import kvstore.memtable.Memtable;
+import kvstore.sstable.SsTableVerifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,6 +109,11 @@ final class TableStack implements TableLayer {
     @Override
     public void closing(long lastOperation) {
         inventory.reachedIfPossible(lastOperation);
+    }
+
+    @Override
+    public void checkBeforeCopy(Path table) throws IOException {
+        var _ = SsTableVerifier.verify(directory.disk(), table);
     }
 
     @Override
