@@ -56,8 +56,68 @@ class CsvImportTest {
             String file =
                     "\uFEFF" + USERS.replace(",", separator).replace("\n", lineEnd) + separator + separator + lineEnd;
 
-            assertThat(imported(file, "--key", "id", "--value", "name")).isEqualTo("1\tZoë\n2\tBob\n");
+            assertThat(imported(file, "--key", "id", "--value", "name", "--quotes"))
+                    .isEqualTo("1\tZoë\n2\tBob\n");
         }
+    }
+
+    @Test
+    void quotesOfASpreadsheetsTsvEncloseCells() {
+        assertThat(imported("key\tvalue\na\t\"two\nlines\"\nb\t\"5\"\"\"\n")).isEqualTo("a\ttwo\\nlines\nb\t5\"\n");
+    }
+
+    @Test
+    void allQuotesOfATsvAreTextIfOneEnclosesNoCell() {
+        String rows = "a\t\"Hello\"\nb\t\"Tiny\" Tom\nc\t\"open \uD800\uDC01\n";
+
+        assertThat(imported("key\tvalue\n" + rows)).isEqualTo(rows);
+    }
+
+    @Test
+    void quoteThatMaySwallowRowsOfATsvIsAmbiguous() {
+        String rows = "a\t\"Night\nb\tDay\nc\t12\"\n";
+
+        assertThat(run.input("key\tvalue\n" + rows).kv("import", "-")).isEqualTo(2);
+        assertThat(run.errors()).contains("line 2", "--no-quotes", "nothing was imported");
+        assertThat(imported("key\tvalue\n" + rows, "--no-quotes")).isEqualTo(rows);
+    }
+
+    @Test
+    void numberThatIsACellOfTheFirstRowIsAmbiguous() {
+        assertThat(run.input("1,Ada\n2,Ben\n").kv("import", "-", "--key", "1")).isEqualTo(2);
+        assertThat(run.errors()).contains("--no-header or --header");
+        assertThat(imported("1,2\na,b\n", "--key", "1", "--value", "2", "--header"))
+                .isEqualTo("a\tb\n");
+    }
+
+    @Test
+    void yearNamesAColumnBelowTitles() {
+        assertThat(imported("Source,Yearbook\n\nLand,2020,2021\nNO,5,6\n", "--key", "Land", "--value", "2020"))
+                .isEqualTo("NO\t5\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'{\"id\":\"1\",\"name\":\"Ada\"}\n'|--key=id|this is JSON",
+                "'// dump\n{\"key\":\"a\",\"value\":\"1\"}\n'|--encoding=UTF-8|this is JSON",
+                "'key,value\n# checked\na,1\n'|--encoding=UTF-8|line 2: this looks like a comment",
+                "'```\nkey,value\na,1\n```\n'|--encoding=UTF-8|line 4: this is a fence of Markdown"
+            })
+    void refusalNamesItsCause(String file, String option, String cause) {
+        assertThat(run.input(file).kv("import", "-", option)).isEqualTo(2);
+        assertThat(run.errors()).contains(cause, "nothing was imported");
+    }
+
+    @Test
+    void importCountsTheRowsThatRepeatAKey() {
+        assertThat(run.input("key,value\nb,1\na,2\nb,3\nb,4\n").kv("import", "-"))
+                .isZero();
+        assertThat(run.errors()).contains("imported 4 entries", "2 entries repeated a key", "distinct keys: 2");
+
+        assertThat(run.input("key,value\nb,1\na,2\n").kv("import", "-")).isZero();
+        assertThat(run.errors()).doesNotContain("repeated");
     }
 
     @ParameterizedTest

@@ -58,6 +58,23 @@ class ImportedFilesTest {
     }
 
     @Test
+    void gzipWithACorruptOrTruncatedLaterMemberStoresNothing() throws IOException {
+        byte[] first = gzip("key\tvalue\na\t1\n");
+        byte[] whole = joined(first, gzip("b\t2\n"));
+        byte[] flipped = whole.clone();
+        flipped[first.length] ^= 1;
+        Path file = temporary.resolve("file.gz");
+
+        assertThat(run.kv("import", Files.write(file, flipped).toString())).isEqualTo(2);
+        for (int length = first.length + 1; length < whole.length; length++) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertThat(run.kv("import", file.toString())).as("%d bytes", length).isEqualTo(2);
+            assertThat(run.errors()).contains("the gzip file is corrupt or truncated");
+        }
+        assertThat(temporary.resolve("data")).doesNotExist();
+    }
+
+    @Test
     void corruptGzipStoresNothing() throws IOException {
         byte[] whole = gzip("key\tvalue\n" + "a\t1\n".repeat(50_000));
         byte[] wrongChecksum = whole.clone();

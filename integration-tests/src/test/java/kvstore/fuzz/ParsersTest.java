@@ -96,8 +96,14 @@ public class ParsersTest {
 
     @FuzzTest(maxDuration = "5m")
     void anyBytesAsAnImport(byte[] bytes) throws IOException {
-        CsvOptions table =
-                new CsvOptions(Optional.empty(), true, Optional.empty(), Optional.empty(), Optional.empty(), 0);
+        CsvOptions table = new CsvOptions(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0);
         for (Function<TextFile, EntrySource> format : List.<Function<TextFile, EntrySource>>of(
                 EntryLines::ofExport, EntryLines::ofScan, file -> new CsvEntries(file, table))) {
             try (KeyValueStore store = SmallStore.empty(StorageEngine.named("map"))) {

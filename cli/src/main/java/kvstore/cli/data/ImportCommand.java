@@ -27,6 +27,7 @@ import kvstore.cli.transfer.EntrySource;
 import kvstore.cli.transfer.Importer;
 import kvstore.cli.transfer.PrefetchedSource;
 import kvstore.cli.transfer.TextFile;
+import kvstore.cli.transfer.csv.StrayQuoteException;
 import kvstore.io.Reasons;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,6 +86,14 @@ public final class ImportCommand extends Subcommand {
             } catch (ZipException | EOFException e) {
                 throw new IllegalArgumentException(
                         "the gzip file is corrupt or truncated; 'gzip -t' checks it; nothing was imported", e);
+            } catch (IllegalArgumentException e) {
+                if (!(e.getCause() instanceof StrayQuoteException)) {
+                    throw e;
+                }
+                flags.quotes = false;
+                importFile(path, isGzip, encoding);
+                context.note("kv: quotes were imported as text, because some enclose no cell");
+                return;
             }
             channel.position(0);
             write(flags.entries(new TextFile(in, isGzip, encoding)), OptionalLong.of(channel.size()));
@@ -116,14 +125,15 @@ public final class ImportCommand extends Subcommand {
 
     private void write(EntrySource entries, OptionalLong size) throws IOException {
         long imported;
-        long expired;
+        Importer importer;
         try (KeyValueStore store = context.open();
                 ProgressDisplay progress = new ProgressDisplay(context, "import", size)) {
-            Importer importer = new Importer(store, progress);
+            importer = new Importer(store, progress);
             imported = importer.run(entries);
-            expired = importer.expired();
         }
         context.note("kv: imported " + imported + (imported == 1 ? " entry" : " entries"));
+        importer.repeatedKeys().ifPresent(remark -> context.note("kv: " + remark));
+        long expired = importer.expired();
         if (expired > 0) {
             context.note(
                     "kv: skipped " + expired + (expired == 1 ? " entry" : " entries") + " whose deadline has passed");

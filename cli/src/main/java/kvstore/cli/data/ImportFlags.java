@@ -38,9 +38,19 @@ final class ImportFlags {
     String value;
 
     @Option(
-            names = "--no-header",
-            description = "table: the first row is data, and the columns are named 1, 2 and so on.")
-    boolean noHeader;
+            names = "--header",
+            negatable = true,
+            description = "table: whether a row names the columns; if not, they are 1, 2 and so on. Default yes.")
+    @Nullable
+    Boolean header;
+
+    @Option(
+            names = "--quotes",
+            negatable = true,
+            description =
+                    "table: whether quotes enclose cells, as in CSV. Default yes, unless a TSV file shows otherwise.")
+    @Nullable
+    Boolean quotes;
 
     @Option(
             names = "--delimiter",
@@ -74,7 +84,7 @@ final class ImportFlags {
         }
         if ("lines".equals(format) && hasTableOption()) {
             throw new IllegalArgumentException(
-                    "--key, --value, --no-header, --delimiter, --skip-spaces and --skip-lines are for --format csv");
+                    "--key, --value, --no-header, --no-quotes, --delimiter, --skip-spaces and --skip-lines are for --format csv");
         }
         if (skipLines < 0) {
             throw new IllegalArgumentException("--skip-lines must be 0 or more, not " + skipLines);
@@ -82,7 +92,13 @@ final class ImportFlags {
     }
 
     private boolean hasTableOption() {
-        return key != null || value != null || noHeader || delimiter != null || skipSpaces != null || skipLines > 0;
+        return key != null
+                || value != null
+                || header != null
+                || quotes != null
+                || delimiter != null
+                || skipSpaces != null
+                || skipLines > 0;
     }
 
     boolean isTable(TextFile file) throws IOException {
@@ -98,7 +114,8 @@ final class ImportFlags {
                 file,
                 new CsvOptions(
                         separator(),
-                        !noHeader,
+                        Optional.ofNullable(header),
+                        Optional.ofNullable(quotes),
                         Optional.ofNullable(key),
                         Optional.ofNullable(value),
                         Optional.ofNullable(skipSpaces),

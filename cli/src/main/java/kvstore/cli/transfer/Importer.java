@@ -23,6 +23,7 @@ public final class Importer {
     private final KeyValueStore store;
     private final Progress progress;
     private final List<ImportEntry> batch = new ArrayList<>();
+    private final RepeatedKeys repeated = new RepeatedKeys(Runtime.getRuntime().maxMemory());
     private long batchBytes;
     private long imported;
     private long expired;
@@ -79,6 +80,11 @@ public final class Importer {
         return expired;
     }
 
+    /** Returns a note on the entries that repeated a key of the input, if there may be any. */
+    public Optional<String> repeatedKeys() {
+        return repeated.remark();
+    }
+
     /** Adds the line number and the import summary to a parse error. */
     static IllegalArgumentException refusal(EntrySource entries, IllegalArgumentException cause, String summary) {
         return new IllegalArgumentException(
@@ -107,6 +113,7 @@ public final class Importer {
             writeBatch();
         }
         batch.add(entry);
+        repeated.add(entry.key());
         batchBytes += bytes;
     }
 

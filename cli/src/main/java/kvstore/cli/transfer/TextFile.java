@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 import kvstore.cli.terminal.TextInput;
 import org.apache.commons.io.input.BoundedInputStream;
 
@@ -25,7 +24,7 @@ public final class TextFile {
     /** @param encoding the encoding of a text that has no byte order mark */
     public TextFile(InputStream in, boolean isGzip, Charset encoding) throws IOException {
         file = BoundedInputStream.builder().setInputStream(in).get();
-        InputStream bytes = isGzip ? new GZIPInputStream(file, BUFFER_BYTES) : file;
+        InputStream bytes = isGzip ? new WholeGzip(file, BUFFER_BYTES) : file;
         text = new BufferedInputStream(TextInput.asUtf8(bytes, encoding), BUFFER_BYTES);
     }
 
@@ -34,7 +33,12 @@ public final class TextFile {
         text.mark(HEAD_BYTES);
         String head = new String(text.readNBytes(HEAD_BYTES), ISO_8859_1);
         text.reset();
-        return JSON.matcher(head).lookingAt();
+        return isJson(head);
+    }
+
+    /** Returns whether a text begins with a JSON object, or an array of them. */
+    public static boolean isJson(String text) {
+        return JSON.matcher(text).lookingAt();
     }
 
     /**

@@ -41,6 +41,12 @@ final class ColumnMapping {
         names = names(firstRow.cells(), options.hasHeader());
         boolean isPair = !options.hasHeader() && names.size() == 2;
         key = find(options.key().orElse(isPair ? "1" : "key"));
+        if (options.header().isEmpty()
+                && options.namesInHeader().isEmpty()
+                && !firstRow.cells().get(key).isBlank()) {
+            throw new IllegalArgumentException("this row has the cell '" + names.get(key)
+                    + "', so it may be data or a header; pass --no-header or --header");
+        }
         boolean isWholeRow = isWholeRow(options);
         value = isWholeRow ? WHOLE_ROW : find(options.value().orElse(isPair ? "2" : "value"));
         if (isWholeRow && new HashSet<>(names).size() < names.size()) {
@@ -63,8 +69,7 @@ final class ColumnMapping {
 
     /** Returns whether a row has the names of the selected columns. */
     static boolean areNamedIn(List<String> row, CsvOptions options) {
-        return isNamedIn(row, options.key().orElse("key"))
-                && (isWholeRow(options) || isNamedIn(row, options.value().orElse("value")));
+        return options.namesInHeader().stream().allMatch(name -> isNamedIn(row, name));
     }
 
     private static boolean isNamedIn(List<String> row, String name) {
@@ -124,6 +129,14 @@ final class ColumnMapping {
      * @throws IllegalArgumentException if the row is invalid or ambiguous
      */
     ImportEntry entry(Row row) throws IOException {
+        if (row.size() != names.size() && Header.isComment(row.cells().getFirst())) {
+            throw new IllegalArgumentException(
+                    "this looks like a comment, but every row below the header is data; delete it");
+        }
+        if (row.size() != names.size() && row.cells().getFirst().startsWith("```")) {
+            throw new IllegalArgumentException(
+                    "this is a fence of Markdown, but every row below the header is data; delete it");
+        }
         if (row.size() != names.size()) {
             throw new IllegalArgumentException("the number of columns is " + row.size() + ", and " + names.size()
                     + " in the first row; a cell that has a separator or a line end in it needs quotes");

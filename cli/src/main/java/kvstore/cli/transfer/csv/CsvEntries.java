@@ -33,6 +33,10 @@ public final class CsvEntries implements EntrySource {
     private final Row.Parser parser = new Row.Parser();
     private @Nullable Iterator<Row> rows;
     private @Nullable ColumnMapping columns;
+
+    /** Spreadsheets write tab-separated text with the quotes of CSV, but awk, cut and database shells without them. */
+    private boolean mayLackQuotes;
+
     private long linesAbove;
     private long dataRows;
 
@@ -47,7 +51,9 @@ public final class CsvEntries implements EntrySource {
     @Override
     public @Nullable ImportEntry next() throws IOException {
         if (rows == null) {
-            rows = parser.rows(text, skipToHeader().separator());
+            char separator = skipToHeader().separator();
+            mayLackQuotes = separator == '\t' && options.quotes().isEmpty();
+            rows = parser.rows(text, separator, options.hasQuotes());
         }
         Row row = nextRow(rows);
         if (row != null && columns == null) {
@@ -76,7 +82,7 @@ public final class CsvEntries implements EntrySource {
         Header header = Header.find(lines, options);
         long lastAbove = linesAbove + header.linesAbove();
         for (String line : lines.subList(0, header.linesAbove())) {
-            if (header.mayBeData(line)) {
+            if (header.mayBeData(line, options)) {
                 throw new IllegalArgumentException("this may be data, but the header is line " + (lastAbove + 1)
                         + "; move the header up, or skip the lines above it with --skip-lines " + lastAbove);
             }
@@ -86,10 +92,14 @@ public final class CsvEntries implements EntrySource {
         return header;
     }
 
-    private static @Nullable Row nextRow(Iterator<Row> rows) throws IOException {
+    private @Nullable Row nextRow(Iterator<Row> rows) throws IOException {
         try {
             while (rows.hasNext()) {
                 Row row = rows.next();
+                if (mayLackQuotes && row.mayEncloseRows()) {
+                    throw new IllegalArgumentException("a quote begins a cell that has tabs and line ends, which may be"
+                            + " further rows; --no-quotes reads quotes as text, and --quotes reads one cell");
+                }
                 if (row.filled() > 0) {
                     return row;
                 }
@@ -101,10 +111,9 @@ public final class CsvEntries implements EntrySource {
             if (e.getCause() instanceof IllegalArgumentException unreadable) {
                 throw unreadable;
             }
-            throw new IllegalArgumentException(
-                    "the quotes are wrong here, or a cell is too long; a quote within a cell is written twice, and the"
-                            + " output of 'kv scan' needs --format lines",
-                    e);
+            String message = "the quotes are wrong here, or a cell is too long; a quote within a cell is written twice,"
+                    + " --no-quotes reads quotes as text, and the output of 'kv scan' needs --format lines";
+            throw mayLackQuotes ? new StrayQuoteException(message, e) : new IllegalArgumentException(message, e);
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import kvstore.cli.transfer.TextFile;
 
 /**
  * The first row of a table: the first that names the selected columns, with the separator under which it does.
@@ -30,7 +30,7 @@ record Header(int linesAbove, char separator, Row row) {
      * Locates the header. If no row names the columns, returns the first row.
      *
      * @param lines the beginning of the file
-     * @throws IllegalArgumentException if the separator is ambiguous
+     * @throws IllegalArgumentException if the separator is ambiguous, or the file is JSON
      */
     static Header find(List<String> lines, CsvOptions options) {
         Optional<Character> declared = lines.stream()
@@ -44,11 +44,8 @@ record Header(int linesAbove, char separator, Row row) {
         while (first < lines.size() && EMPTY_ROW.matcher(lines.get(first)).matches()) {
             first++;
         }
-        // A number selects an unnamed column, and would match a row of data.
-        boolean byNumber =
-                Stream.concat(options.key().stream(), options.value().stream()).anyMatch(name -> name.matches("\\d+"));
-        if (!options.hasHeader() || byNumber) {
-            return only(readings(lines, first, separators));
+        if (!options.hasHeader() || options.namesInHeader().isEmpty()) {
+            return only(readings(lines, first, separators, options));
         }
         for (int line = first; line < Math.min(lines.size(), first + MAX_LINES_ABOVE); line++) {
             List<Header> named = named(lines, line, separators, options);
@@ -56,7 +53,14 @@ record Header(int linesAbove, char separator, Row row) {
                 return only(named);
             }
         }
-        return readings(lines, first, separators).get(0);
+        if (lines.stream()
+                .dropWhile(line -> isComment(line) || line.isBlank())
+                .limit(1)
+                .anyMatch(TextFile::isJson)) {
+            throw new IllegalArgumentException("this is JSON, which can have no comments, and to which the options for"
+                    + " tables do not apply; jq selects members: jq -c '{key: (.id|tostring), value: tojson}' FILE");
+        }
+        return readings(lines, first, separators, options).get(0);
     }
 
     /** Returns whether this row is a comment or a single word that mentions the columns, and the header follows. */
@@ -73,29 +77,29 @@ record Header(int linesAbove, char separator, Row row) {
     }
 
     /** Returns whether a line above this header has the shape of a row of the table. */
-    boolean mayBeData(String line) {
-        Row above = parse(line, separator);
+    boolean mayBeData(String line, CsvOptions options) {
+        Row above = parse(line, separator, options);
         return !isComment(line)
                 && above.filled() > 0
                 && above.size() >= row.size()
                 && above.filled() >= Math.min(2, row.size());
     }
 
-    private static boolean isComment(String line) {
+    static boolean isComment(String line) {
         return COMMENT.matcher(line).lookingAt();
     }
 
     private static List<Header> named(List<String> lines, int line, List<Character> separators, CsvOptions options) {
-        return readings(lines, line, separators).stream()
+        return readings(lines, line, separators, options).stream()
                 .filter(header -> ColumnMapping.areNamedIn(header.row.cells(), options))
                 .toList();
     }
 
     /** Parses the row that begins on a line with each separator. The reading with the most cells is first. */
-    private static List<Header> readings(List<String> lines, int line, List<Character> separators) {
+    private static List<Header> readings(List<String> lines, int line, List<Character> separators, CsvOptions options) {
         String rest = String.join("\n", lines.subList(line, lines.size()));
         return separators.stream()
-                .map(separator -> new Header(line, separator, parse(rest, separator)))
+                .map(separator -> new Header(line, separator, parse(rest, separator, options)))
                 .sorted(Comparator.comparingInt(header -> -header.row.size()))
                 .toList();
     }
@@ -108,9 +112,9 @@ record Header(int linesAbove, char separator, Row row) {
         return readings.get(0);
     }
 
-    private static Row parse(String text, char separator) {
+    private static Row parse(String text, char separator, CsvOptions options) {
         try {
-            Iterator<Row> rows = new Row.Parser().rows(new StringReader(text), separator);
+            Iterator<Row> rows = new Row.Parser().rows(new StringReader(text), separator, options.hasQuotes());
             return rows.hasNext() ? rows.next() : new Row();
         } catch (CsvParseException e) {
             return new Row(); // a title need not be valid CSV

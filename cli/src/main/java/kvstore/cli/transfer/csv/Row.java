@@ -39,6 +39,17 @@ record Row(List<String> cells, BitSet quoted) {
         return quoted.isEmpty() && trimmed().stream().allMatch(RULE.asMatchPredicate());
     }
 
+    /** Returns whether a quoted cell has a line end and a tab, so that it may be several rows of tab-separated text. */
+    boolean mayEncloseRows() {
+        for (int column = quoted.nextSetBit(0); column >= 0; column = quoted.nextSetBit(column + 1)) {
+            String cell = cells.get(column);
+            if (cell.contains("\t") && (cell.contains("\n") || cell.contains("\r"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean beginsWithSpace(int column) {
         return !quoted.get(column) && cells.get(column).startsWith(" ");
     }
@@ -63,12 +74,16 @@ record Row(List<String> cells, BitSet quoted) {
 
     /** Parses rows, and tracks the line on which the last one began, even if it is malformed. */
     static final class Parser extends CsvCallbackHandler<Row> {
+        /** No cell begins with the second half of a surrogate pair. */
+        private static final char NO_QUOTE = '\uDC01';
+
         private Row row = new Row();
         private long line = 1;
 
-        Iterator<Row> rows(Reader text, char separator) {
+        Iterator<Row> rows(Reader text, char separator, boolean hasQuotes) {
             return CsvReader.builder()
                     .fieldSeparator(separator)
+                    .quoteCharacter(hasQuotes ? '"' : NO_QUOTE)
                     .trimWhitespacesAroundQuotes(true)
                     .allowUnclosedQuote(false)
                     .extraFieldStrategy(FieldMismatchStrategy.IGNORE) // ColumnMapping checks the field count
