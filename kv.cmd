@@ -49,12 +49,13 @@ for %%j in (java.exe) do set "kv_java=%%~$PATH:j"
 if not exist "%kv_java%" goto no_java
 
 rem An older Java would reject the options with status 1, which means "not found". The release file saves starting a process.
-set "kv_major="
+set "kv_found="
 for %%j in ("%kv_java%") do set "kv_release=%%~dpj..\release"
-if exist "%kv_release%" for /f "usebackq tokens=1,2 delims==.-" %%a in ("%kv_release%") do if "%%a"=="JAVA_VERSION" set kv_major=%%b
-if not defined kv_major for /f "tokens=2,4 delims=.-+ " %%a in ('call "%kv_java%" -fullversion 2^>^&1') do if "%%a"=="full" set kv_major=%%b
-if not defined kv_major goto no_java
-set kv_major=%kv_major:"=%
+if exist "%kv_release%" for /f "usebackq tokens=1,2 delims==" %%a in ("%kv_release%") do if "%%a"=="JAVA_VERSION" set "kv_found=%%~b"
+if not defined kv_found for /f "tokens=2,4" %%a in ('call "%kv_java%" -fullversion 2^>^&1') do if "%%a"=="full" set "kv_found=%%~b"
+if not defined kv_found goto no_java
+set "kv_major=%kv_found:-=.%"
+for /f "delims=." %%v in ("%kv_major:+=.%") do set "kv_major=%%v"
 if %kv_major% lss 25 goto old_java
 
 set "kv_build="
@@ -137,7 +138,7 @@ echo kv: there is no working java.exe in JAVA_HOME\bin, or on PATH if JAVA_HOME 
 exit /b 127
 
 :old_java
-echo kv: "%kv_java%" is Java %kv_major%; kv needs Java 25 or later 1>&2
+echo kv: "%kv_java%" is Java %kv_found%; kv needs Java 25 or later 1>&2
 exit /b 127
 
 :no_maven

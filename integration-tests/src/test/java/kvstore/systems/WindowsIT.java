@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program with a JDK for Windows, under Wine. */
 @LongTest
@@ -115,9 +116,9 @@ class WindowsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.8.0_402, 1", "17.0.9, 17", "24, 24", "9-ea, 9"})
-    void anOlderJavaIsRefused(String version, String major) throws Exception {
-        Path jdk = wine.repository().resolve("jdk (" + major + ")");
+    @ValueSource(strings = {"1.8.0_402", "17.0.9", "24", "9-ea"})
+    void anOlderJavaIsRefused(String version) throws Exception {
+        Path jdk = wine.repository().resolve("jdk (" + version + ")");
         Files.createFile(Files.createDirectories(jdk.resolve("bin")).resolve("java.exe"));
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + "\"\r\nJAVA_VERSION_DATE=\"2030\"\r\n");
 
@@ -125,7 +126,7 @@ class WindowsIT {
                 wine.line("kv get a", Map.of("JAVA_HOME", "C:\\my repository\\" + jdk.getFileName())), "");
 
         assertThat(ended.status()).isEqualTo(127);
-        assertThat(ended.said()).contains("is Java " + major + "; kv needs Java 25 or later");
+        assertThat(ended.said()).contains("is Java " + version + "; kv needs Java 25 or later");
     }
 
     @Test
