@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
  * record. The stored term never decreases, and a stored vote never changes within its term. After a failed write, every
  * call fails and the member must stop, because the file's content is unknown.
  *
- * <p>The values come from the messages, not from Ratis. Its record stays outdated after a failed write, and its elections
- * change the term and the vote without the member's lock, so it may even vote twice in one term.
+ * <p>The values come from the messages, not from Ratis. Its record stays outdated after a failed write.
  *
  * <p>Thread-safe.
  */
@@ -64,6 +63,20 @@ final class DurableVote {
         store(wanted);
     }
 
+    /** Makes a new leader's vote for itself durable, unless a request that will depose it has already raised the term. */
+    synchronized void keepLeadership(long term, String self) throws IOException {
+        try {
+            if (vote.term() > term) {
+                store(vote);
+            } else {
+                keepVote(term, self);
+            }
+        } catch (IOException e) {
+            fail(e);
+            throw e;
+        }
+    }
+
     private void store(StoredVote next) throws IOException {
         IOException cause = stopCause;
         if (cause != null) {
@@ -94,7 +107,7 @@ final class DurableVote {
     }
 
     /** Stops the member, which cannot keep the invariant. */
-    synchronized void fail(IOException cause) {
+    private void fail(IOException cause) {
         if (stopCause == null) {
             LOG.warn("the term and the vote cannot be stored, so the replica stops: {}", cause.getMessage());
             stop(cause);

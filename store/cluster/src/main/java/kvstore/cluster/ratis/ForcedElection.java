@@ -1,7 +1,6 @@
 package kvstore.cluster.ratis;
 
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
 
 /**
@@ -19,10 +18,8 @@ final class ForcedElection {
      * before each vote request is sent.
      */
     static void endIfRepeated(RaftServer.Division member) throws IOException {
-        synchronized (
-                member) { // excludes a change of role; the term may rise meanwhile, and the next request checks it
-            Object election =
-                    ((AtomicReference<?>) PrivateField.LEADER_ELECTION.of(PrivateField.ROLE.of(member))).get();
+        synchronized (member) { // the lock under which the term and the role change
+            Object election = ElectionLock.electionOf(member);
             Object forcedRound = election == null ? null : PrivateField.FORCED_ROUND.of(election);
             long term = member.getInfo().getCurrentTerm();
             if (forcedRound != null && term > (long) PrivateField.ROUND_TERM.of(forcedRound)) {

@@ -1,7 +1,6 @@
 package kvstore.cluster.ratis;
 
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -11,7 +10,7 @@ import org.apache.ratis.util.LifeCycle;
  * {@link DurableVote}, so it must not stay outdated. The failure also ends an election, and leaves the member a candidate
  * that never campaigns again.
  *
- * <p>The member does not stop, because the write also fails on a healthy disk if an election and a request overlap.
+ * <p>The member does not stop, because the durable record is intact. It rejects requests until the write succeeds.
  */
 final class LostVoteWrite {
 
@@ -26,7 +25,7 @@ final class LostVoteWrite {
         }
         synchronized (member) {
             if (!info.isAlive() || (info.isCandidate() && isCampaigning(member))) {
-                return; // an election writes without this lock, and may still be doing so
+                return; // the only voter's election has no ElectionLock, and may still be writing
             }
             if (info.isCandidate()) {
                 PrivateMethod.CHANGE_TO_FOLLOWER_AND_PERSIST_METADATA.call(
@@ -37,7 +36,7 @@ final class LostVoteWrite {
     }
 
     private static boolean isCampaigning(RaftServer.Division member) throws IOException {
-        Object election = ((AtomicReference<?>) PrivateField.LEADER_ELECTION.of(PrivateField.ROLE.of(member))).get();
+        Object election = ElectionLock.electionOf(member);
         return election != null
                 && PrivateMethod.ELECTION_STATE.call(election) instanceof LifeCycle.State state
                 && !state.isClosingOrClosed();

@@ -35,12 +35,12 @@ final class MemberShutdown {
                     && System.nanoTime() - started < timeout.toNanos()) {
                 RetryDelay.millis(POLL_MILLIS, "a group was closed");
             }
+            MemberThreads.end(MemberThreads.running("LeaderElection", member)); // it may still be writing its vote
         } finally {
             watch.cancel(false);
-        }
-        MemberThreads.end(MemberThreads.running("LeaderElection", member)); // it writes its vote without a lock
-        synchronized (member) { // a request writes its vote under this lock, but Ratis closes without it
-            vote.close();
+            synchronized (member) { // a request writes its vote under this lock, but Ratis closes without it
+                vote.close();
+            }
         }
     }
 

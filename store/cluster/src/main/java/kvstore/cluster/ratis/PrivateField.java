@@ -14,6 +14,7 @@ enum PrivateField {
     UPDATER_STATE("impl.StateMachineUpdater", "state"),
     STOP_INDEX("impl.StateMachineUpdater", "stopIndex"),
     LEADER_ELECTION("impl.RoleInfo", "leaderElection"),
+    ELECTION_SERVER("impl.LeaderElection", "server"),
     FORCED_ROUND("impl.LeaderElection", "round0"),
     ROUND_TERM("impl.LeaderElection$ConfAndTerm", "term"),
     STAGING_STATE("impl.LeaderStateImpl", "stagingState"),
@@ -50,7 +51,7 @@ enum PrivateField {
         }
     }
 
-    /** For optimizations only, because the JVM may refuse to change a final field. */
+    /** Java 25 allows this for a final field too, but a later release may refuse it. */
     void set(Object owner, Object value) throws IllegalAccessException {
         field.set(owner, value);
     }

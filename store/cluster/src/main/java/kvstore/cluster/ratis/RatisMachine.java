@@ -324,9 +324,8 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     /** The only voter is elected without a request. Ratis starts no leadership if this method throws. */
     private void keepOwnVote(RaftPeerId self) {
         try {
-            notes.vote().keepVote(member().getInfo().getCurrentTerm(), self.toString());
+            notes.vote().keepLeadership(member().getInfo().getCurrentTerm(), self.toString());
         } catch (IOException e) {
-            notes.vote().fail(e);
             throw new UncheckedIOException(e);
         }
     }

@@ -2,6 +2,7 @@ package kvstore.cluster.ratis;
 
 import static kvstore.cluster.contacts.TimingOption.REPLICA_CLOSE_TIMEOUT;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,10 +132,12 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
                 .setProperties(settings)
                 .setParameters(TransportType.with(receiver, notes))
                 .build();
+        Closeable shutdown = server;
         try {
             start(server);
             Requests requests = new Requests(group, server.getId());
             RaftServer.Division division = server.getDivision(group);
+            shutdown = () -> MemberShutdown.run(division, notes.vote(), timing.get(REPLICA_CLOSE_TIMEOUT));
             machine.beforeLogCloses(CacheEviction.stopperOf(division.getRaftLog()));
             IdlePolling.end(server, division);
             Transport.of(division).configuration().enforce();
@@ -148,7 +151,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
                     .execute(() -> RatisSettings.waitForVotes(settings, timing));
             return member;
         } catch (IOException | RuntimeException | Error e) {
-            try (server) {
+            try (var _ = shutdown) {
                 if (e instanceof DamagedStoreException damaged && notes.isRecreated() && watermark.entry() < 0) {
                     throw damaged
                             .corruption(); // its first snapshot must pass SnapshotAdmission, so it is recreated again

@@ -28,8 +28,7 @@ record SnapshotReoffer(RaftGroupId group, TermIndex firstInLog) {
             RaftServer.Division member = server.getDivision(group);
             long term;
             RaftPeerId leader;
-            synchronized (
-                    member) { // an election may still outdate the leader, but any leader can vouch for committed state
+            synchronized (member) { // read the term and its leader atomically
                 term = member.getInfo().getCurrentTerm();
                 leader = member.getInfo().getLeaderId();
             }

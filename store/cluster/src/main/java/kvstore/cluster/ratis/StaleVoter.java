@@ -54,7 +54,7 @@ final class StaleVoter {
         RaftRpcRequestProto header = request.getServerRequest();
         RaftServer.Division member = server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
         RaftPeerId candidate = RaftPeerId.valueOf(header.getRequestorId());
-        synchronized (member) { // excludes other requests; DurableVote resolves a race with an own election
+        synchronized (member) { // the lock under which the term, the vote and the role change
             if (mayVote(member) && !(isActiveVoter(member) && isVoter(candidate, member))) {
                 Object state = PrivateField.STATE.of(member);
                 if (PrivateMethod.GET_LAST_ENTRY.call(state) instanceof TermIndex last) {

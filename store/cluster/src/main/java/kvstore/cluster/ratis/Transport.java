@@ -206,6 +206,7 @@ final class Transport implements RaftServerRpc {
             vote().keepVote(request.getCandidateTerm(), server.getId().toString());
         }
         RaftServer.Division member = server.getDivision(group());
+        ElectionLock.install(member);
         DivisionInfo self = member.getInfo();
         Connection.Received response = VoteRequestGuard.askWhile(self::isCandidate, () -> {
             ForcedElection.endIfRepeated(member);

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import kvstore.cluster.node.TestCluster;
 import kvstore.io.FileTree;
 import kvstore.repeat.GateTest;
 import kvstore.waiting.Eventually;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Single writes of a member's term and vote fail. The other members are scripted. */
 @GateTest
@@ -71,7 +75,6 @@ class FailedVoteWriteIT {
         assertThat(leader.getsVote(LAST)).isTrue();
         RaftServer.Division member = RatisInternals.divisionOf(group.member("n1"));
 
-        // An election that overlaps with the request overwrites the vote in the same way.
         PrivateMethod.GRANT_VOTE.call(PrivateField.STATE.of(member), new Object[] {null});
 
         assertThat(new ScriptedPeer(group, "n3", "n1").getsVote(LAST)).isFalse();
@@ -113,6 +116,39 @@ class FailedVoteWriteIT {
         Eventually.isTrue(() -> !group.member("n1").isAlive());
         assertThat(group.member("n1").leads()).isFalse();
         assertThat(group.member("n1").lastIndex()).isZero();
+    }
+
+    /** The request of a later leader stores its term first, and reaches Ratis only after the election. */
+    @Test
+    void memberThatWinsWhileItStoresALaterTermDoesNotStop() throws Exception {
+        leader.append(List.of(ScriptedPeer.stable(0, group.members().subList(0, 1), List.of())));
+        Transport.of(RatisInternals.divisionOf(group.member("n1"))).vote().keepTerm(2 * ScriptedPeer.TERM);
+
+        leader.startElection(LAST);
+
+        Eventually.isTrue(
+                () -> group.member("n1").leads() || !group.member("n1").isAlive());
+        assertThat(group.member("n1").isAlive()).isTrue();
+    }
+
+    /** The thread of the first election pauses after it has counted the votes. */
+    @Test
+    void overtakenElectionDoesNotMakeTheMemberLeadALaterTerm() throws Exception {
+        assertThat(acceptsFirstEntry()).isTrue();
+        RaftServer.Division member = RatisInternals.divisionOf(group.member("n1"));
+        leader.startElection(LAST);
+        Object overtaken = Objects.requireNonNull(ElectionLock.electionOf(member));
+        Eventually.isTrue(() ->
+                Proxy.isProxyClass(PrivateField.ELECTION_SERVER.of(overtaken).getClass()));
+        assertThat(leader.getsVote(LAST)).isTrue();
+        PrivateMethod.SET_ROLE.call(member, RaftPeerRole.CANDIDATE, "the next election timeout");
+        Object server = PrivateField.ELECTION_SERVER.of(overtaken);
+
+        assertThat(catchThrowable(
+                        () -> ReflectionSupport.invokeMethod(server.getClass().getMethod("changeToLeader"), server)))
+                .hasMessage("the election has ended");
+
+        assertThat(member.getInfo().isLeader()).isFalse();
     }
 
     private boolean acceptsFirstEntry() throws IOException {
