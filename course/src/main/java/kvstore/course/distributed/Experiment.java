@@ -21,10 +21,10 @@ final class Experiment {
     static final int ROUNDS = 5;
     static final int FAULT_ROUNDS = 3;
 
-    /** Ten election timeouts. A store that rejects a write for this long needs an operator. */
-    static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(5);
+    /** Five of the longest election timeouts. A store that rejects a write for this long needs an operator. */
+    static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration ROUND = Duration.ofMillis(250);
+    private static final Duration ROUND = Duration.ofMillis(200);
     private static final int WARM_UP_ROUNDS = 3;
     private static final int COUNTED_PUTS = 300;
     private static final int FAULT_CLIENTS = 4;
@@ -135,41 +135,20 @@ final class Experiment {
     private WeekResult.Fault fault(List<String> shard, boolean keepsDisk) throws IOException, InterruptedException {
         List<String> victims = new ArrayList<>();
         List<Double> outages = new ArrayList<>();
-        Loss loss = new Loss(0, 0);
-        while (true) {
-            OptionalDouble outage = outage(() -> {
-                victims.add(servers.leaderOf(shard));
-                servers.kill(victims.getLast());
-                if (!keepsDisk) {
-                    servers.removeDisk(victims.getLast());
+        Outage.Fault fault = () -> victims.add(servers.killLeader(shard, keepsDisk));
+        while (outages.size() < FAULT_ROUNDS) {
+            servers.undoFault();
+            try (Clients clients = clients(FAULT_CLIENTS, servers.fronts())) {
+                OptionalDouble outage = Outage.measure(ledger, clients, fault, OUTAGE_TIMEOUT);
+                if (outage.isEmpty()) {
+                    String operator = servers.repair();
+                    Loss loss = check();
+                    ledger.write(clients.first(), Outage.WRITES); // proves that the repair has worked
+                    return new WeekResult.Fault(victims, loss, outages, operator);
                 }
-            });
-            if (outage.isEmpty()) {
-                String operator = servers.repair(victims.getLast(), keepsDisk);
-                loss = loss.then(check());
-                try (Clients clients = clients(1, servers.fronts())) {
-                    ledger.write(clients, Outage.WRITES); // proves that the repair has worked
-                }
-                return new WeekResult.Fault(victims, loss, outages, operator);
-            }
-            outages.add(outage.getAsDouble());
-            loss = loss.then(check());
-            boolean isLast = outages.size() == FAULT_ROUNDS;
-            if (!keepsDisk && !isLast) {
-                servers.returnDisk(victims.getLast());
-            }
-            if (keepsDisk || !isLast) {
-                servers.restart(victims.getLast());
-            }
-            if (isLast) {
-                return new WeekResult.Fault(victims, loss, outages, null);
+                outages.add(outage.getAsDouble());
             }
         }
-    }
-
-    private OptionalDouble outage(Outage.Fault fault) throws IOException, InterruptedException {
-        try (Clients clients = clients(FAULT_CLIENTS, servers.fronts())) {
-            return Outage.measure(ledger, clients, fault, OUTAGE_TIMEOUT);
-        }
+        return new WeekResult.Fault(victims, check(), outages, null);
     }
 }

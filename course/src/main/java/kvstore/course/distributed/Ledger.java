@@ -21,12 +21,7 @@ final class Ledger {
     private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
 
     /** The result of reading acknowledged keys back. A key is lost if it is absent, or has another value. */
-    record Loss(int lost, int acknowledged) {
-        /** Adds a later check, which no longer covers the keys that this one found lost. */
-        Loss then(Loss later) {
-            return new Loss(lost + later.lost, lost + later.acknowledged);
-        }
-    }
+    record Loss(int lost, int acknowledged) {}
 
     static Command put(int key) {
         return Command.of("SET", "key" + key, valueOf(key));

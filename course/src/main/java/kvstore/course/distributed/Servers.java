@@ -8,10 +8,8 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.MatchResult;
@@ -51,8 +49,8 @@ final class Servers implements Closeable {
     private final List<List<String>> shards;
 
     // Guarded by this object's lock.
-    private final Set<String> running = new HashSet<>();
     private @Nullable Deployment deployment;
+    private @Nullable String dead;
     private boolean isClosed;
 
     Servers(Week week, Path directory, Program program, Environment environment) {
@@ -120,24 +118,22 @@ final class Servers implements Closeable {
         }
     }
 
-    void restart(String name) throws IOException, InterruptedException {
-        start(List.of(name), program);
-    }
-
     private synchronized void start(List<String> names, Program code) throws IOException, InterruptedException {
-        requireOpen();
+        if (isClosed) {
+            throw new InterruptedIOException("the comparison was stopped");
+        }
         if (deployment == null) {
             deployment = Deployment.open(week, directory, freePort());
             Files.createDirectory(temporary());
         }
         if (week == Week.WEEK10) {
-            for (String name :
-                    names) { // one iteration suffices for a random password, and keeps logins out of the times
+            // One iteration suffices for a random password, and keeps logins out of the times.
+            for (String name : names) {
                 new PasswordFile(RealDisk.instance(), diskOf(name)).write(PasswordHash.of(password, 1));
             }
         }
         deployment().start(names, code, environment);
-        running.addAll(names);
+        dead = null;
     }
 
     /** Returns a client that tries these processes in turn. */
@@ -156,10 +152,11 @@ final class Servers implements Closeable {
     }
 
     /** Returns the running replica that has won the latest election, or the first one if there are no elections. */
-    synchronized String leaderOf(List<String> shard) throws IOException {
-        String leader = shard.stream().filter(running::contains).findFirst().orElseThrow();
+    private synchronized String leaderOf(List<String> shard) throws IOException {
+        List<String> running = shard.stream().filter(name -> !name.equals(dead)).toList();
+        String leader = running.getFirst();
         long latest = 0;
-        for (String name : shard.stream().filter(running::contains).toList()) {
+        for (String name : running) {
             String log = Files.readString(deployment().logOf(name), ISO_8859_1);
             if (log.contains(Watchdog.LOG_IS_FULL)) {
                 throw new IOException(name + " has filled its log; remove the print statements from your code");
@@ -173,54 +170,52 @@ final class Servers implements Closeable {
         return leader;
     }
 
-    /** Kills a process like {@code kill -9}. */
-    synchronized void kill(String name) throws IOException, InterruptedException {
+    /** Kills a shard's leader like {@code kill -9}, and returns its name. Unless it keeps its disk, its files vanish. */
+    synchronized String killLeader(List<String> shard, boolean keepsDisk) throws IOException, InterruptedException {
+        String name = leaderOf(shard);
         if (deployment().stop(List.of(name), environment).isEmpty()) {
             throw new IOException(name + " has exited by itself");
         }
-        running.remove(name);
+        dead = name;
+        if (!keepsDisk) {
+            Files.move(diskOf(name), lostDisk());
+        }
+        return name;
     }
 
-    /** Takes all files away from a killed process. */
-    synchronized void removeDisk(String name) throws IOException {
-        requireOpen();
-        Files.move(diskOf(name), removedDiskOf(name));
+    /** Restarts the killed process, if any, with the files that it had. A fault can then be repeated. */
+    synchronized void undoFault() throws IOException, InterruptedException {
+        if (dead != null) {
+            if (Files.exists(lostDisk())) {
+                Files.move(lostDisk(), diskOf(dead));
+            }
+            start(List.of(dead), program);
+        }
     }
 
-    /** Undoes {@link #removeDisk}, so that the fault can be repeated. */
-    synchronized void returnDisk(String name) throws IOException {
-        requireOpen();
-        Files.move(removedDiskOf(name), diskOf(name));
+    /** Does what an operator would do about the killed process, and returns a description. */
+    synchronized String repair() throws IOException, InterruptedException {
+        boolean isEmpty = Files.exists(lostDisk());
+        if (isEmpty && week == Week.WEEK6) {
+            try (Session standby = session(List.of("b"))) {
+                standby.call(Command.of("PROMOTE"), Reply.Int.class);
+            }
+            return "promote b";
+        }
+        start(List.of(Objects.requireNonNull(dead)), program);
+        return isEmpty ? "restart empty" : "restart";
     }
 
     private Path diskOf(String name) {
         return deployment().logOf(name).resolveSibling("");
     }
 
-    private Path removedDiskOf(String name) {
-        return diskOf(name).resolveSibling(name + "-removed");
-    }
-
-    /** Does what an operator would do about a dead process, and returns a description. */
-    String repair(String name, boolean hasDisk) throws IOException, InterruptedException {
-        if (week == Week.WEEK6 && !hasDisk) {
-            try (Session standby = session(List.of("b"))) {
-                standby.call(Command.of("PROMOTE"), Reply.Int.class);
-            }
-            return "promote b";
-        }
-        restart(name);
-        return hasDisk ? "restart" : "restart empty";
+    private Path lostDisk() {
+        return directory.resolve("lost-disk");
     }
 
     private synchronized Deployment deployment() {
         return Objects.requireNonNull(deployment, "the processes were never started");
-    }
-
-    private void requireOpen() throws InterruptedIOException {
-        if (isClosed) {
-            throw new InterruptedIOException("the comparison was stopped");
-        }
     }
 
     /** Kills all processes, and waits until they have exited. */
@@ -231,18 +226,13 @@ final class Servers implements Closeable {
         }
         synchronized (this) {
             isClosed = true;
-            boolean wasInterrupted = Thread.interrupted();
             try {
                 if (deployment != null) {
                     deployment.stop(names(), environment);
                 }
             } catch (InterruptedException e) {
-                wasInterrupted = true;
+                Thread.currentThread().interrupt();
                 throw new IOException("interrupted while stopping the processes of " + week, e);
-            } finally {
-                if (wasInterrupted) {
-                    Thread.currentThread().interrupt();
-                }
             }
         }
     }

@@ -81,8 +81,8 @@ class AccountingTest {
 
         Loss second = ledger.check(clients);
 
+        assertThat(first).isEqualTo(new Loss(1, 10));
         assertThat(second).isEqualTo(new Loss(1, 11));
-        assertThat(first.then(second)).isEqualTo(new Loss(2, 12));
     }
 
     @Test

@@ -2,6 +2,7 @@ package kvstore.course.learn;
 
 import static kvstore.course.learn.Week.WEEK4;
 import static kvstore.course.learn.Week.WEEK6;
+import static kvstore.course.learn.Week.WEEK9;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -111,6 +112,17 @@ class CompareWeeksIT {
                 .satisfiesExactly(
                         killed -> assertThat(killed).matches("restart +automatic"),
                         diskLost -> assertThat(diskLost).matches("restart empty +automatic"));
+    }
+
+    @Test
+    void ownRaftGroupsKeepTheirShareThroughBothFaults() throws IOException {
+        student.solve(WEEK9);
+
+        assertThat(compareMine(WEEK9)).as(run::errors).isZero();
+
+        assertThat(cells("largest share of keys")).singleElement().asString().matches("[5-7][0-9] %");
+        assertThat(cells("  writes lost")).hasSize(2).allMatch(cell -> cell.matches(NONE));
+        assertThat(cells("  repair")).containsExactly("automatic", "automatic");
     }
 
     @Test
