@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 
 /**
  * Statistics of a store at one moment, in a stable order: {@code memtable_size} (bytes), {@code num_sstables}, and then
- * those of the engine. Immutable.
+ * those of the engine. A statistic that is not measured is absent. Immutable.
  */
 public final class StoreStats {
     /** A statistic with its name, value and unit, such as {@code bytes}. */
@@ -21,6 +21,11 @@ public final class StoreStats {
     public static StoreStats of(long memtableSizeBytes, long numSstables) {
         return new StoreStats(List.of(
                 new Stat("memtable_size", memtableSizeBytes, "bytes"), new Stat("num_sstables", numSstables, "files")));
+    }
+
+    /** Returns no statistics, for a store that does not know its memtables and tables. */
+    public static StoreStats none() {
+        return new StoreStats(List.of());
     }
 
     /** Returns a copy with one more statistic appended. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import kvstore.cli.command.Engines;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
@@ -117,7 +118,7 @@ final class HelpPages {
             }
             text.append("\n").append(title).append(":\n").append(table);
         });
-        return text.toString();
+        return text + "\n" + String.join("\n", Engines.table()) + "\n";
     }
 
     private static String ownOptions(Help help) {

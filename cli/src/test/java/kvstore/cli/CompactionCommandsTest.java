@@ -97,7 +97,7 @@ class CompactionCommandsTest {
         run.kv("--engine", "simple-lsm", "put", "a", "1");
 
         assertThat(run.kv("upgrade")).isEqualTo(4);
-        assertThat(run.errors()).contains("simple-lsm", "'kv export'").doesNotContain("--engine");
+        assertThat(run.errors()).contains("week2", "'kv export'").doesNotContain("--engine");
     }
 
     @Test

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
+import kvstore.own.lsm.OwnLsmEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,41 @@ class SimpleEnginesTest {
         assertThat(run.kv("-e", "week4", "put", "a", "1")).isEqualTo(2);
 
         assertThat(run.errors()).contains("week4 builds no engine", "'kv learn run week4'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "--help"})
+    void enginesAreListedByWeek(String option) {
+        assertThat(run.kv(option)).isZero();
+
+        assertThat(run.output()).containsPattern("Week 2 +week2 \\(week2-lsm\\) +lsm \\(store/lsm\\)\n");
+    }
+
+    @Test
+    void storeOfAnotherWeekIsRefusedInTheNamesOfTheWeeks() {
+        run.kv("-e", "simple-lsm", "put", "a", "1");
+
+        assertThat(run.kv("-e", "week3", "get", "a")).isEqualTo(4);
+
+        assertThat(run.errors())
+                .contains("'week2', not by 'week3'", "--engine week2")
+                .doesNotContain("simple-");
+    }
+
+    @Test
+    void storeOfAnOwnDesignNeedsMine() throws IOException {
+        new OwnLsmEngine().open(directory, StoreOptions.defaults()).close();
+
+        assertThat(run.kv("get", "a")).isEqualTo(4);
+
+        assertThat(run.errors()).contains("--mine --engine own-lsm --data " + directory);
+    }
+
+    @Test
+    void statsCountOnlyTheUsersOperations() {
+        run.input("PUT a 1\nGET a\nSTATS ALL\nSTATS\n").kv("-e", "week2");
+
+        assertThat(run.output()).contains("gets: 1 calls", "files_per_get: 0.00", "files_per_seek: -", "fsyncs: 1\n");
     }
 
     @Test

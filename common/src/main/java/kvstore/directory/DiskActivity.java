@@ -34,14 +34,42 @@ public final class DiskActivity {
     }
 
     /** The use of one file, or the fsyncs of a directory. A renamed file has its final name. */
-    public record FileUse(Path path, long reads, long bytesRead, long bytesWritten, long fsyncs, Change change) {
+    public record FileUse(
+            Path path,
+            long reads,
+            long bytesRead,
+            long readNanos,
+            long bytesWritten,
+            long writeNanos,
+            long fsyncs,
+            long fsyncNanos,
+            Change change) {
+        static FileUse read(Path path, long bytes, long nanos) {
+            return new FileUse(path, 1, bytes, nanos, 0, 0, 0, 0, Change.NONE);
+        }
+
+        static FileUse write(Path path, long bytes, long nanos) {
+            return new FileUse(path, 0, 0, 0, bytes, nanos, 0, 0, Change.NONE);
+        }
+
+        static FileUse fsync(Path path, long nanos) {
+            return new FileUse(path, 0, 0, 0, 0, 0, 1, nanos, Change.NONE);
+        }
+
+        private FileUse as(Path name, Change effect) {
+            return new FileUse(name, reads, bytesRead, readNanos, bytesWritten, writeNanos, fsyncs, fsyncNanos, effect);
+        }
+
         private FileUse then(FileUse next) {
             return new FileUse(
                     next.path,
                     reads + next.reads,
                     bytesRead + next.bytesRead,
+                    readNanos + next.readNanos,
                     bytesWritten + next.bytesWritten,
+                    writeNanos + next.writeNanos,
                     fsyncs + next.fsyncs,
+                    fsyncNanos + next.fsyncNanos,
                     change.then(next.change));
         }
     }
@@ -65,7 +93,7 @@ public final class DiskActivity {
     }
 
     void changed(Path path, Change change) {
-        add(new FileUse(path, 0, 0, 0, 0, change));
+        add(new FileUse(path, 0, 0, 0, 0, 0, 0, 0, change));
     }
 
     /** @param effect whether the target was created or replaced */
@@ -73,7 +101,7 @@ public final class DiskActivity {
         FileUse old = files.get(from);
         if (old != null && old.change == Change.CREATED) {
             files.remove(from);
-            add(new FileUse(to, old.reads, old.bytesRead, old.bytesWritten, old.fsyncs, effect));
+            add(old.as(to, effect));
         } else {
             changed(from, Change.DELETED);
             changed(to, effect);

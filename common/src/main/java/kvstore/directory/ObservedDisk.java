@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.LongFunction;
 import kvstore.directory.DiskActivity.Change;
 import kvstore.directory.DiskActivity.FileUse;
 import kvstore.io.AppendFile;
@@ -157,9 +158,10 @@ public final class ObservedDisk extends ForwardingDisk {
 
     @Override
     public void forceDirectory(Path directory) throws IOException {
+        long begun = begin();
         disk.forceDirectory(directory);
         fsyncs.increment();
-        note(directory, 0, 0, 0, 1);
+        end(begun, nanos -> FileUse.fsync(directory, nanos));
     }
 
     @Override
@@ -172,9 +174,14 @@ public final class ObservedDisk extends ForwardingDisk {
         return disk.lockedBy(file);
     }
 
-    private void note(Path path, long readCalls, long read, long written, long forces) {
+    /** Reads the clock only during a recording, because that costs as much as a read of a mapped file. */
+    private long begin() {
+        return recording.isBound() ? System.nanoTime() : 0;
+    }
+
+    private void end(long begun, LongFunction<FileUse> use) {
         if (recording.isBound()) {
-            recording.get().add(new FileUse(path, readCalls, read, written, forces, Change.NONE));
+            recording.get().add(use.apply(System.nanoTime() - begun));
         }
     }
 
@@ -198,9 +205,10 @@ public final class ObservedDisk extends ForwardingDisk {
 
         @Override
         public void append(byte[] bytes, int offset, int length) throws IOException {
+            long begun = begin();
             file.append(bytes, offset, length);
             bytesWritten.add(length);
-            note(path, 0, 0, length, 0);
+            end(begun, nanos -> FileUse.write(path, length, nanos));
         }
 
         @Override
@@ -210,9 +218,10 @@ public final class ObservedDisk extends ForwardingDisk {
 
         @Override
         public void force() throws IOException {
+            long begun = begin();
             file.force();
             fsyncs.increment();
-            note(path, 0, 0, 0, 1);
+            end(begun, nanos -> FileUse.fsync(path, nanos));
         }
 
         @Override
@@ -232,10 +241,11 @@ public final class ObservedDisk extends ForwardingDisk {
 
         @Override
         public void read(long position, byte[] bytes, int offset, int length) throws IOException {
+            long begun = begin();
             file.read(position, bytes, offset, length);
             reads.increment();
             bytesRead.add(length);
-            note(path, 1, length, 0, 0);
+            end(begun, nanos -> FileUse.read(path, length, nanos));
         }
 
         @Override

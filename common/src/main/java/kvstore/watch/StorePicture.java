@@ -13,6 +13,9 @@ public record StorePicture(LogPart log, List<MemtablePart> memtables, List<Table
     /** The value of {@link TablePart#level} if the engine has no levels. */
     public static final int NO_LEVEL = -1;
 
+    /** The value of {@link TablePart#entries} for a file whose format is unknown. */
+    public static final long UNKNOWN = -1;
+
     public StorePicture {
         memtables = List.copyOf(memtables);
         tables = List.copyOf(tables);

@@ -2,6 +2,7 @@ package kvstore.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +52,8 @@ class ObservedDiskTest {
         read(A, 1);
 
         assertThat(activity.files())
-                .containsExactly(new FileUse(B, 2, 8, 0, 0, Change.NONE), new FileUse(A, 1, 4, 0, 0, Change.NONE));
+                .extracting(FileUse::path, FileUse::reads, FileUse::bytesRead)
+                .containsExactly(tuple(B, 2L, 8L), tuple(A, 1L, 4L));
         assertThat(activity.filesRead()).isEqualTo(2);
         assertThat(activity.bytesRead()).isEqualTo(12);
     }
@@ -88,7 +90,9 @@ class ObservedDiskTest {
             }
         });
 
-        assertThat(activity.files()).containsExactly(new FileUse(A, 0, 0, 9, 0, Change.REPLACED));
+        assertThat(activity.files())
+                .extracting(FileUse::path, FileUse::bytesWritten, FileUse::change)
+                .containsExactly(tuple(A, 9L, Change.REPLACED));
     }
 
     @Test

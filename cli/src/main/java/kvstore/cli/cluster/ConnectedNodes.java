@@ -81,13 +81,29 @@ public final class ConnectedNodes implements ClusterNodes {
 
     @Override
     public ClusterState state() throws IOException {
-        Map<String, NodeStatus> answers = answersOfSeeds();
+        return completed(answersOfSeeds(), StatusTimeouts.ATTEMPTS, List.of());
+    }
+
+    /**
+     * Like {@link #state}, for a display that polls: asks each address once, with a short timeout. Waiting longer for
+     * one node would make the roles that the others reported stale.
+     */
+    public ClusterState poll() throws IOException {
+        Map<String, NodeStatus> answers = answersOf(given, login, StatusTimeouts.POLL);
+        return answers.isEmpty() ? state() : completed(answers, List.of(StatusTimeouts.POLL), given);
+    }
+
+    /** Adds the other members to the answers of the seeds, without asking at the {@code skipped} addresses. */
+    private ClusterState completed(Map<String, NodeStatus> answers, List<Duration> attempts, List<String> skipped) {
         requireOneCluster(answers.values());
         NodeStatus seed = newest(answers.values());
         List<Member> members = List.of();
-        for (Duration timeout : StatusTimeouts.ATTEMPTS) {
+        for (Duration timeout : attempts) {
             members = membersOf(leaderOr(seed, answers.values()));
-            addMissingAnswers(answers, members, login, timeout);
+            List<Member> asked = members.stream()
+                    .filter(member -> !skipped.contains(member.getAddress()))
+                    .toList();
+            addMissingAnswers(answers, asked, login, timeout);
         }
         return new ClusterState(members.stream()
                 .map(member -> NodeState.remote(member, Optional.ofNullable(answers.get(member.getId()))))

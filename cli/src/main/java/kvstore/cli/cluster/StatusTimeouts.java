@@ -12,6 +12,9 @@ final class StatusTimeouts {
     static final Duration SECOND_QUESTION = Duration.ofSeconds(10);
     static final List<Duration> ATTEMPTS = List.of(FIRST_QUESTION, SECOND_QUESTION);
 
+    /** The only attempt of a display that polls; a busy node reappears with the next poll. */
+    static final Duration POLL = Duration.ofSeconds(2);
+
     private StatusTimeouts() {}
 
     /** Returns the message fragment for a node that missed both timeouts. */

@@ -32,8 +32,8 @@ public final class EngineSettings {
                     .filter(other -> other.week() >= LEVELED_WEEK)
                     .map(StorageEngine::name)
                     .collect(Collectors.joining(" and "));
-            throw new IllegalArgumentException(
-                    "the engine " + engine.name() + " has no setting '" + name + "'; engines that have it: " + others);
+            throw new IllegalArgumentException("the engine " + Engines.label(engine) + " has no setting '" + name
+                    + "'; engines that have it: " + others);
         }
     }
 }

@@ -1,9 +1,13 @@
 package kvstore.cli.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import kvstore.Durability;
 import kvstore.StorageEngine;
+import kvstore.cli.observe.ObservedEngine;
 import kvstore.cli.terminal.Failures;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.simple.leveled.SimpleLeveledEngine;
@@ -73,6 +77,37 @@ public final class Engines {
     public static String module(StorageEngine engine) {
         List<String> modules = isSimple(engine) ? WEEK_MODULES : STORE_MODULES;
         return engine.week() <= modules.size() ? modules.get(engine.week() - 1) : "store/" + engine.name();
+    }
+
+    /** Lists the engines by week, each with its module, for {@code --help} and {@code --version}. */
+    public static List<String> table() {
+        String row = "%-9s %-26s %s";
+        List<String> lines = new ArrayList<>(List.of(row.formatted("Engines:", "the course's", "production")));
+        for (StorageEngine engine : simple()) {
+            lines.add(row.formatted("  Week " + engine.week(), withModule(engine), withModule(tunedOf(engine))));
+        }
+        return lines;
+    }
+
+    /** Returns the label and the place of the code, such as {@code week2 (week2-lsm)}. */
+    public static String withModule(StorageEngine engine) {
+        boolean isCopy = isMine(engine) || isOwnDesign(engine.name());
+        return label(engine) + " (" + (isCopy ? "your copy of " : "") + module(engine) + ")";
+    }
+
+    /**
+     * Returns an engine whose stores have statistics, traces and events. A tuned engine reports them itself, and is
+     * returned as it is.
+     *
+     * @param events receives a sentence for each change of a simple engine's files
+     */
+    public static StorageEngine observed(StorageEngine engine, Consumer<String> events) {
+        return isSimple(engine) ? new ObservedEngine(engine, events) : engine;
+    }
+
+    /** Returns the mode that an engine really uses. A simple one has no background thread, and fsyncs at once. */
+    public static Durability durability(StorageEngine engine, Durability requested) {
+        return isSimple(engine) && requested == Durability.INTERVAL ? Durability.SYNC : requested;
     }
 
     public static Optional<StorageEngine> find(String name) {

@@ -1,6 +1,7 @@
 package kvstore.cli.command;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Iterator;
@@ -15,6 +16,9 @@ import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.directory.DataDirectory;
+import kvstore.io.Disk;
+import kvstore.io.RealDisk;
 import kvstore.net.Login;
 import kvstore.net.link.Certificates;
 import kvstore.production.node.SecurityWarnings;
@@ -28,6 +32,7 @@ import picocli.CommandLine.ScopeType;
  * overrides the default. Each option belongs to a {@link FlagGroup}.
  */
 public final class StoreFlags {
+    private static final String DATA = "./data";
     private static final List<Durability> DURABILITIES = List.of(
             Durability.SYNC, Durability.INTERVAL, Durability.OS); // without a log, a command's writes would be lost
 
@@ -54,7 +59,8 @@ public final class StoreFlags {
             names = {"-d", "--data"},
             scope = ScopeType.INHERIT,
             paramLabel = "DIR",
-            description = "Directory of the store. Default ./data, or KV_DATA.")
+            description =
+                    "Directory of the store. Default ./data, or KV_DATA. If ./data has another engine, -e week2 uses ./data-week2.")
     @Nullable
     public String data;
 
@@ -133,7 +139,7 @@ public final class StoreFlags {
 
     /** The engine of a new store. */
     public StorageEngine engineOfNewStore() {
-        return chosenEngine().orElseGet(() -> Engines.named("leveled"));
+        return mine ? studentEngine().engine() : chosenEngine().orElseGet(() -> Engines.named("leveled"));
     }
 
     /** Returns the engine that {@code --engine} names. KV_ENGINE applies only to new stores. */
@@ -159,7 +165,33 @@ public final class StoreFlags {
     public String directory() {
         return mine && data == null
                 ? studentEngine().directory().toString()
-                : environment.setting(data, "KV_DATA", "./data");
+                : environment.setting(
+                        data,
+                        "KV_DATA",
+                        displacedWeek().map(week -> DATA + "-" + week).orElse(DATA));
+    }
+
+    /**
+     * Returns the week that {@code --engine} names if its store is next to the default directory, which another engine
+     * has taken. A student can thus go from engine to engine without naming directories.
+     */
+    Optional<String> displacedWeek() {
+        if (mine
+                || data != null
+                || environment.variable("KV_DATA") != null
+                || engine == null
+                || !engine.matches("week[123]")) {
+            return Optional.empty();
+        }
+        try {
+            Disk disk = RealDisk.instance();
+            Optional<String> owner = DataDirectory.engineOf(Path.of(DATA), disk).map(Engines::label);
+            boolean isDisplaced =
+                    owner.isPresent() ? !owner.get().equals(engine) : disk.exists(Path.of(DATA + "-" + engine));
+            return isDisplaced ? Optional.of(engine) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
@@ -263,7 +295,7 @@ public final class StoreFlags {
     static final class EngineNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Engines.all().stream().map(StorageEngine::name).iterator();
+            return Engines.all().stream().map(Engines::label).iterator();
         }
     }
 

@@ -1,7 +1,7 @@
 package kvstore.cli.command;
 
-import java.util.stream.Collectors;
-import kvstore.StorageEngine;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.IVersionProvider;
 
 /** Provides the output of {@code kv --version}. */
@@ -9,11 +9,9 @@ public final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
         String version = Version.class.getPackage().getImplementationVersion();
-        String engines = StorageEngine.all().stream()
-                .map(engine -> engine.name() + " (" + engine.description() + ")")
-                .collect(Collectors.joining(", "));
-        return new String[] {
-            "kv " + (version == null ? "development" : version), "Java " + Runtime.version(), "Engines: " + engines
-        };
+        List<String> lines = new ArrayList<>(
+                List.of("kv " + (version == null ? "development" : version), "Java " + Runtime.version()));
+        lines.addAll(Engines.table());
+        return lines.toArray(String[]::new);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kvstore.CorruptionException;
+import kvstore.cli.command.Engines;
 import kvstore.cli.store.RequiredEngine;
 import kvstore.cli.terminal.Failures;
 import kvstore.directory.DataDirectory;
@@ -120,10 +121,11 @@ record DirectoryCheck(Path path, String engine, boolean required) {
         if (required && !RequiredEngine.accepts(engine, owner.get())) {
             return Finding.problem(
                     STORE,
-                    "it belongs to the engine " + owner.get() + ", and " + engine + " does not open it",
+                    "it belongs to the engine " + Engines.label(owner.get()) + ", and " + Engines.label(engine)
+                            + " does not open it",
                     "leave out --engine, or choose another directory: --data DIR");
         }
-        return Finding.fine(STORE, "of the engine " + owner.get());
+        return Finding.fine(STORE, "of the engine " + Engines.label(owner.get()));
     }
 
     private Optional<Finding> lock(Path lock) {

@@ -3,6 +3,7 @@ package kvstore.cli.explain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import kvstore.cli.observe.ObservedSteps;
 import kvstore.cli.terminal.WordWrap;
 import kvstore.explain.Action;
 import kvstore.explain.Explanation;
@@ -94,14 +95,18 @@ public final class StepTable {
         };
     }
 
+    /** A dash stands for what neither the engine nor the disk reports. */
     private static String sums(Explanation told) {
+        if (told.steps().stream().anyMatch(step -> step.action() == Action.ALL)) {
+            return micros(told.nanos()) + " us; - blocks read, - from the cache; - fsyncs";
+        }
         return String.format(
                 Locale.ROOT,
                 "%s us; %s (%s), %s from the cache; %s",
                 micros(told.nanos()),
                 number(told.sum(Figure.BLOCKS_READ), "block read", "blocks read"),
                 number(told.sum(Figure.BYTES_READ), "byte", "bytes"),
-                count(told.sum(Figure.BLOCKS_CACHED)),
+                told.places().contains(ObservedSteps.ENGINE) ? "-" : count(told.sum(Figure.BLOCKS_CACHED)),
                 number(told.sum(Figure.FORCES), "fsync", "fsyncs"));
     }
 

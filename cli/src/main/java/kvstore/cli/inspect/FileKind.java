@@ -69,7 +69,7 @@ public enum FileKind {
             name -> false,
             (disk, path, file, sink) -> TextFields.cutReplication(path, file, sink)),
     SIMPLE_MANIFEST(
-            "manifest of simple-leveled",
+            "manifest of week3",
             (disk, path, file) -> TextFields.isSimpleManifest(file),
             name -> false,
             (disk, path, file, sink) -> TextFields.cutSimpleManifest(path, file, sink)),

@@ -6,6 +6,7 @@ import static kvstore.cli.command.FlagGroup.TUNING;
 import java.io.IOException;
 import kvstore.WrongEngineException;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
@@ -39,7 +40,8 @@ public final class UpgradeCommand extends Subcommand {
             if (!e.owner().equals("leveled")) {
                 throw new IOException(
                         "only a store of the engine lsm can be upgraded, and " + flags.directory() + " belongs to "
-                                + e.owner() + "; copy its data to a new directory with 'kv export' and 'kv import'",
+                                + Engines.label(e.owner())
+                                + "; copy its data to a new directory with 'kv export' and 'kv import'",
                         e);
             }
             when = "already";

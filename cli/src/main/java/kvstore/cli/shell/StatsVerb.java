@@ -2,14 +2,12 @@ package kvstore.cli.shell;
 
 import java.io.IOException;
 import java.util.List;
-import kvstore.StoreStats;
 import kvstore.cli.stats.LevelTable;
 import kvstore.cli.stats.StatsJson;
+import kvstore.cli.stats.StatsText;
 
 /** {@code STATS [ALL|LEVELS|JSON]}. */
 final class StatsVerb implements Verb {
-    private static final List<String> MAIN_STATS = List.of("memtable_size", "num_sstables");
-
     @Override
     public String name() {
         return "STATS";
@@ -30,7 +28,7 @@ final class StatsVerb implements Verb {
         return List.of(
                 "STATS ALL: every metric with its unit. STATS LEVELS: a table of flushes and compactions,",
                 "with a row for each level (engine leveled). STATS JSON: every metric, for programs.",
-                "Counters start at 0 when the store is opened.");
+                "Counters start at 0 when the store is opened. A dash means not measured.");
     }
 
     @Override
@@ -56,12 +54,8 @@ final class StatsVerb implements Verb {
             throw new IllegalArgumentException("STATS takes no argument, or ALL, LEVELS or JSON: " + usage());
         }
         session.answers().say(session.answers().style().statistics());
-        for (StoreStats.Stat stat : session.stats().all()) {
-            if (all) {
-                session.answers().say("  " + stat.name() + ": " + stat.value() + " " + stat.unit());
-            } else if (MAIN_STATS.contains(stat.name())) {
-                session.answers().say("  " + stat.name() + ": " + stat.value());
-            }
+        for (String line : all ? StatsText.all(session.stats()) : StatsText.main(session.stats())) {
+            session.answers().say("  " + line);
         }
         return Then.CONTINUE;
     }

@@ -60,8 +60,8 @@ public final class StatsCommand extends Subcommand {
             context.out().println(StatsJson.of(stats));
             return ExitStatus.DONE;
         }
-        for (StoreStats.Stat stat : stats.all()) {
-            context.out().println(stat.name() + ": " + stat.value() + " " + stat.unit());
+        for (String line : StatsText.all(stats)) {
+            context.out().println(line);
         }
         return ExitStatus.DONE;
     }

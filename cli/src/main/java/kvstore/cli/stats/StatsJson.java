@@ -9,11 +9,16 @@ import kvstore.StoreStats;
 public final class StatsJson {
     private StatsJson() {}
 
-    /** Returns the JSON, with the statistics in the engine's order. */
+    /** Returns the JSON, with the statistics in the engine's order. A main one that is not measured is null. */
     public static String of(StoreStats stats) throws IOException {
         StringWriter text = new StringWriter();
         JsonWriter writer = new JsonWriter(text);
         writer.beginObject();
+        for (String name : StatsText.MAIN) {
+            if (stats.value(name).isEmpty()) {
+                writer.name(name).nullValue();
+            }
+        }
         for (StoreStats.Stat stat : stats.all()) {
             writer.name(stat.name()).value(stat.value());
         }

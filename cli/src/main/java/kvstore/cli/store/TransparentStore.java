@@ -10,8 +10,8 @@ import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 
 /** A {@link ForwardingStore} that also forwards transactions and range deletions, bypassing its own {@code write}. */
-abstract class TransparentStore extends ForwardingStore {
-    TransparentStore(KeyValueStore store) {
+public abstract class TransparentStore extends ForwardingStore {
+    protected TransparentStore(KeyValueStore store) {
         super(store);
     }
 

@@ -40,6 +40,11 @@ public enum Style {
         return with("🚀 ", "Following " + leader + " in " + copy + (reads.isEmpty() ? "" : ", reads at " + reads));
     }
 
+    /** @param engine the engine's name and module */
+    public String engine(String engine) {
+        return with("🧩 ", "Engine: " + engine + "; -e week1, week2 or week3 runs a week's");
+    }
+
     public String directory(String directory) {
         return with("📁 ", "Data directory: " + directory);
     }

@@ -62,6 +62,30 @@ class ConnectedNodesTest {
     }
 
     @Test
+    void pollAsksANodeOnlyOnce() throws Exception {
+        int port = FreePorts.one();
+        Member leader = LocalCluster.member("n1", port);
+        Server other = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .addService(new NodeGrpc.NodeImplBase() {
+                    @Override
+                    public void status(StatusRequest request, StreamObserver<NodeStatus> reply) {
+                        reply.onNext(statusOfLeader(leader, List.of(leader, busy)));
+                        reply.onCompleted();
+                    }
+                })
+                .build()
+                .start();
+        try {
+            ClusterState state = ConnectedNodes.at(leader.getAddress() + "," + busy.getAddress())
+                    .poll();
+
+            assertThat(state.nodes()).map(node -> node.status().isPresent()).containsExactly(true, false);
+        } finally {
+            other.shutdownNow().awaitTermination();
+        }
+    }
+
+    @Test
     void busyRemoteMemberOfALocalClusterGetsASecondAttempt() {
         Member local = LocalCluster.member("n1", 1);
         NodeState leader = NodeState.remote(local, Optional.of(statusOfLeader(local, List.of(local, busy))));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import kvstore.StorageEngine;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
@@ -97,7 +98,7 @@ final class BugOptions {
 
     private static PlantedBug in(StorageEngine engine, PlantedBug bug) {
         if (!bug.engines().contains(engine.name())) {
-            throw new IllegalArgumentException("engine " + engine.name() + " cannot have the bug '" + bug.name()
+            throw new IllegalArgumentException("engine " + Engines.label(engine) + " cannot have the bug '" + bug.name()
                     + "', only " + String.join(" and ", bug.engines())
                     + " can; leave out --engine (or KV_ENGINE) to see it there");
         }

@@ -233,8 +233,8 @@ public final class CrashLabCommand extends Subcommand {
                     .print(text().of(
                                     "engine",
                                     List.of(
-                                            summary(StudentCode.label(name), results),
-                                            summary(reference.name(), ours))));
+                                            summary(Engines.label(first.engine()), results),
+                                            summary(Engines.label(reference), ours))));
         }
         return totals.violations() > 0 ? ExitStatus.DAMAGED : ExitStatus.DONE;
     }
@@ -317,9 +317,7 @@ public final class CrashLabCommand extends Subcommand {
         return String.format(
                 Locale.ROOT,
                 "crash laboratory: engine %s, scenario %s%s",
-                context.flags().mine
-                        ? StudentCode.label(experiment.engine().name())
-                        : experiment.engine().name(),
+                Engines.label(experiment.engine()),
                 experiment.scenario().name(),
                 experiment.bug().map(bug -> ", bug " + bug).orElse(""));
     }

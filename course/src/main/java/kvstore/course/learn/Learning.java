@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kvstore.bench.process.ScratchDirectory;
-import kvstore.cli.command.Engines;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.cli.terminal.WordWrap;
 import kvstore.lab.bugs.SourceTree;
@@ -179,9 +178,7 @@ public final class Learning {
         if (week.engine().isEmpty()) {
             return week.hasProcesses() ? List.of("Run your code: ./kv learn run " + week + " --mine") : List.of();
         }
-        String engine = Engines.simple().get(Week.withEngines().indexOf(week)).name();
-        return List.of(
-                "Run your engine: ./kv --mine -e " + engine, "Cut its power:   ./kv crash-lab --mine -e " + engine);
+        return List.of("Run your engine: ./kv --mine -e " + week, "Cut its power:   ./kv crash-lab --mine -e " + week);
     }
 
     /**

@@ -1,11 +1,10 @@
 package kvstore.course.live;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import kvstore.StorageEngine;
+import kvstore.cli.command.Engines;
 import kvstore.cli.terminal.Suggestion;
 
 /** Maps command names, from the command line or from HTTP requests, to operations on a session. */
@@ -37,31 +36,27 @@ public final class Controls {
                 LiveWorkload traffic = traffic(parameters.required("value"));
                 session.ask(live -> live.choose(traffic));
             }
-            case "engine" -> session.beginAnew(engine(parameters.required("value")));
+            case "engine" ->
+                session.beginAnew(named("engine", parameters.required("value"), session.engines(), Engines::label));
             default -> throw unknown("action", action, ACTIONS);
         }
     }
 
     /** The workload of that name. */
     public static LiveWorkload traffic(String name) {
-        return named("workload", name, LiveWorkload.values(), LiveWorkload::id);
+        return named("workload", name, List.of(LiveWorkload.values()), LiveWorkload::id);
     }
 
     /** The pace of that name. */
     public static Pace pace(String name) {
-        return named("pace", name, Pace.values(), Pace::id);
+        return named("pace", name, List.of(Pace.values()), Pace::id);
     }
 
-    private static StorageEngine engine(String name) {
-        return named("engine", name, StorageEngine.all().toArray(StorageEngine[]::new), StorageEngine::name);
-    }
-
-    private static <T> T named(String what, String name, T[] values, Function<T, String> id) {
-        return Arrays.stream(values)
+    private static <T> T named(String what, String name, List<T> values, Function<T, String> id) {
+        return values.stream()
                 .filter(value -> id.apply(value).equals(name.toLowerCase(Locale.ROOT)))
                 .findFirst()
-                .orElseThrow(
-                        () -> unknown(what, name, Arrays.stream(values).map(id).toList()));
+                .orElseThrow(() -> unknown(what, name, values.stream().map(id).toList()));
     }
 
     private static IllegalArgumentException unknown(String what, String name, List<String> known) {

@@ -10,51 +10,37 @@ final class EventText {
     private EventText() {}
 
     static String of(StoreEvent event) {
-        if (event instanceof StoreEvent.MemtableFrozen frozen) {
-            return String.format(
-                    Locale.ROOT,
-                    "memtable of log %d frozen: %,d entries, %s",
-                    frozen.log(),
-                    frozen.versions(),
-                    ByteSize.rounded(frozen.bytes()));
-        }
-        if (event instanceof StoreEvent.FlushBegun begun) {
-            return "flush of log " + begun.log() + " begins: " + ByteSize.rounded(begun.bytes());
-        }
-        if (event instanceof StoreEvent.FlushEnded ended) {
-            return "flush of log " + ended.log() + " done: a table of " + ByteSize.rounded(ended.tableBytes()) + " in "
-                    + millis(ended.nanos());
-        }
-        if (event instanceof StoreEvent.WritersWaited waited) {
-            return "writers waited " + millis(waited.nanos()) + ": " + waited.reason();
-        }
-        if (event instanceof StoreEvent.WorkGivenUp givenUp) {
-            return Escaping.visible("given up: " + givenUp.work() + ", because " + givenUp.why());
-        }
-        return ofTables(event);
-    }
-
-    private static String ofTables(StoreEvent event) {
-        if (event instanceof StoreEvent.CompactionBegun begun) {
-            return "compaction into level " + begun.level() + " begins: "
-                    + tables(begun.tables().size()) + ", " + ByteSize.rounded(begun.bytes()) + " (" + begun.reason()
-                    + ")";
-        }
-        if (event instanceof StoreEvent.CompactionEnded ended) {
-            return "compaction into level " + ended.level() + " done: "
-                    + tables(ended.tables().size()) + ", " + ByteSize.rounded(ended.bytes()) + " in "
-                    + millis(ended.nanos());
-        }
-        if (event instanceof StoreEvent.TablesMoved moved) {
-            return tables(moved.tables().size()) + " moved to level " + moved.level() + " (" + moved.reason() + ")";
-        }
-        if (event instanceof StoreEvent.LogRewriteBegun begun) {
-            return "the log is written afresh: " + ByteSize.rounded(begun.bytes()) + ", mostly dead";
-        }
-        if (event instanceof StoreEvent.LogRewriteEnded ended) {
-            return "new log: " + ByteSize.rounded(ended.bytes()) + " in " + millis(ended.nanos());
-        }
-        throw new IllegalArgumentException("an event without words: event=" + event);
+        return switch (event) {
+            case StoreEvent.MemtableFrozen frozen ->
+                String.format(
+                        Locale.ROOT,
+                        "memtable of log %d frozen: %,d entries, %s",
+                        frozen.log(),
+                        frozen.versions(),
+                        ByteSize.rounded(frozen.bytes()));
+            case StoreEvent.FlushBegun begun ->
+                "flush of log " + begun.log() + " begins: " + ByteSize.rounded(begun.bytes());
+            case StoreEvent.FlushEnded ended ->
+                "flush of log " + ended.log() + " done: a table of " + ByteSize.rounded(ended.tableBytes()) + " in "
+                        + millis(ended.nanos());
+            case StoreEvent.WritersWaited waited -> "writers waited " + millis(waited.nanos()) + ": " + waited.reason();
+            case StoreEvent.WorkGivenUp givenUp ->
+                Escaping.visible("given up: " + givenUp.work() + ", because " + givenUp.why());
+            case StoreEvent.CompactionBegun begun ->
+                "compaction into level " + begun.level() + " begins: "
+                        + tables(begun.tables().size()) + ", " + ByteSize.rounded(begun.bytes()) + " (" + begun.reason()
+                        + ")";
+            case StoreEvent.CompactionEnded ended ->
+                "compaction into level " + ended.level() + " done: "
+                        + tables(ended.tables().size()) + ", " + ByteSize.rounded(ended.bytes()) + " in "
+                        + millis(ended.nanos());
+            case StoreEvent.TablesMoved moved ->
+                tables(moved.tables().size()) + " moved to level " + moved.level() + " (" + moved.reason() + ")";
+            case StoreEvent.LogRewriteBegun begun ->
+                "the log is written afresh: " + ByteSize.rounded(begun.bytes()) + ", mostly dead";
+            case StoreEvent.LogRewriteEnded ended ->
+                "new log: " + ByteSize.rounded(ended.bytes()) + " in " + millis(ended.nanos());
+        };
     }
 
     private static String tables(int count) {

@@ -30,7 +30,7 @@ public final class FollowedCluster implements ClusterView.Source {
     @Override
     public ClusterPicture look() throws IOException {
         ClusterPicture picture =
-                ClusterPicture.of(ConnectedNodes.at(addresses, login).state());
+                ClusterPicture.of(ConnectedNodes.at(addresses, login).poll());
         // Keep the user's address first: the advertised ones may be unreachable, such as through a tunnel.
         addresses = Stream.concat(
                         Stream.of(addresses.split(",", -1)).limit(1),

@@ -35,21 +35,21 @@ final class LiveEvents implements StoreListener {
     public synchronized void happened(StoreEvent event) {
         String text = EventText.of(event);
         remember(kind(event), text);
-        if (event instanceof StoreEvent.FlushBegun begun) {
-            begins(new BackgroundTask(FLUSH, begun.log(), List.of(), text));
-        } else if (event instanceof StoreEvent.CompactionBegun begun) {
-            begins(new BackgroundTask(COMPACTION, -1, begun.tables(), text));
-        } else if (event instanceof StoreEvent.LogRewriteBegun) {
-            begins(new BackgroundTask(NEW_LOG, -1, List.of(), text));
-        } else if (event instanceof StoreEvent.FlushEnded) {
-            inProgress.remove(FLUSH);
-        } else if (event instanceof StoreEvent.CompactionEnded) {
-            inProgress.remove(COMPACTION);
-        } else if (event instanceof StoreEvent.LogRewriteEnded) {
-            inProgress.remove(NEW_LOG);
-        } else if (event instanceof StoreEvent.WorkGivenUp givenUp) {
-            inProgress.remove(givenUp.work());
+        switch (event) {
+            case StoreEvent.FlushBegun begun -> begins(new BackgroundTask(FLUSH, begun.log(), List.of(), text));
+            case StoreEvent.CompactionBegun begun -> begins(new BackgroundTask(COMPACTION, -1, begun.tables(), text));
+            case StoreEvent.LogRewriteBegun _ -> begins(new BackgroundTask(NEW_LOG, -1, List.of(), text));
+            case StoreEvent.FlushEnded _ -> inProgress.remove(FLUSH);
+            case StoreEvent.CompactionEnded _ -> inProgress.remove(COMPACTION);
+            case StoreEvent.LogRewriteEnded _ -> inProgress.remove(NEW_LOG);
+            case StoreEvent.WorkGivenUp givenUp -> inProgress.remove(givenUp.work());
+            default -> {}
         }
+    }
+
+    /** Adds a change of the files of an engine that is observed at the disk. */
+    synchronized void filesChanged(String text) {
+        remember("files", text);
     }
 
     /** Adds a message that is not a store event to the event list. */

@@ -13,8 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
+import kvstore.cli.command.Engines;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.terminal.Failures;
 import kvstore.io.Closing;
@@ -45,12 +47,15 @@ final class LiveStore implements Closeable {
         this.store = store;
         this.happenings = happenings;
         this.about = new StoreDescription(
-                plan.engine().name(),
+                Engines.label(plan.engine()),
                 plan.engine().description(),
                 directory.path(),
                 directory.temporary(),
                 mayWrite(plan, directory),
-                plan.options().durability().name().toLowerCase(Locale.ROOT));
+                Engines.durability(plan.engine(), plan.options().durability())
+                        .name()
+                        .toLowerCase(Locale.ROOT),
+                plan.engine().week() >= 3);
         LivePlan.Playing playing = plan.playing();
         this.player = new WorkloadPlayer(
                 store,
@@ -65,9 +70,10 @@ final class LiveStore implements Closeable {
         LiveEvents happenings = new LiveEvents();
         try {
             StoreOptions options = plan.options().withListener(happenings);
+            StorageEngine engine = Engines.observed(plan.engine(), happenings::filesChanged);
             KeyValueStore store = mayWrite(plan, directory)
-                    ? plan.engine().open(directory.path(), options)
-                    : plan.engine().openReadOnly(directory.path(), options);
+                    ? engine.open(directory.path(), options)
+                    : engine.openReadOnly(directory.path(), options);
             LiveStore live = new LiveStore(directory, plan, store, happenings);
             happenings.holdFor(plan.playing().pace().hold());
             live.player.start();
@@ -147,10 +153,10 @@ final class LiveStore implements Closeable {
     private void carryOut(String name, Chore chore) {
         try {
             chore.run();
-        } catch (UnsupportedOperationException e) {
-            note(name + ": the engine " + about.engine() + " does not compact");
         } catch (IOException | RuntimeException | Error e) {
-            note(name + ": " + Failures.message(e));
+            boolean isUnsupported = e instanceof UnsupportedOperationException && !Failures.isStub(e);
+            note(name + ": "
+                    + (isUnsupported ? "the engine " + about.engine() + " does not compact" : Failures.message(e)));
         }
     }
 

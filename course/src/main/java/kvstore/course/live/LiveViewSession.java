@@ -2,9 +2,12 @@ package kvstore.course.live;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import kvstore.StorageEngine;
+import kvstore.cli.command.Engines;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.terminal.Failures;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,7 @@ public final class LiveViewSession implements Closeable {
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Thread ticker = new Thread(this::tick, "kv-live");
+    private final List<StorageEngine> engines;
     private LivePlan plan;
     private LiveStore live;
     private LiveState state;
@@ -30,6 +34,8 @@ public final class LiveViewSession implements Closeable {
     private boolean closed;
 
     private LiveViewSession(LivePlan plan, LiveStore live) {
+        this.engines = Stream.concat(Stream.of(plan.engine()).filter(Engines::isMine), Engines.all().stream())
+                .toList();
         this.plan = plan;
         this.live = live;
         this.state = live.state(0);
@@ -75,6 +81,11 @@ public final class LiveViewSession implements Closeable {
         notifyAll();
     }
 
+    /** The engines to choose from, including the student's if the session began with it. */
+    List<StorageEngine> engines() {
+        return engines;
+    }
+
     /** Whether a workload may run on the store. */
     public synchronized boolean mayWrite() {
         return live.about().mayWrite();
@@ -111,7 +122,7 @@ public final class LiveViewSession implements Closeable {
         try {
             live = LiveStore.open(next);
         } catch (IOException | RuntimeException | Error e) {
-            before.note("no new store of the engine " + engine.name() + ": " + Failures.message(e));
+            before.note("no new store of the engine " + Engines.label(engine) + ": " + Failures.message(e));
             takeNewState();
             throw e;
         }

@@ -120,6 +120,10 @@ public final class Screen {
     }
 
     private void memory(LiveState state) {
+        if (state.picture().memtables().isEmpty()) {
+            line(Colour.DIM, "log, memory   - (not measured); each file counts as a table");
+            return;
+        }
         StorePicture.LogPart log = state.picture().log();
         StorePicture.MemtablePart active = state.picture().memtables().get(0);
         long full = Math.max(log.bytes(), active.limitBytes() * 3 / 2);
@@ -184,7 +188,7 @@ public final class Screen {
                 level(level.getKey(), level.getValue(), merging);
             }
         }
-        if (levels.isEmpty() && state.picture().memtables().get(0).limitBytes() > 0) {
+        if (levels.isEmpty() && state.picture().memtables().stream().anyMatch(part -> part.limitBytes() > 0)) {
             line(Colour.DIM, "no tables yet");
         }
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import kvstore.Limits;
 import kvstore.StorageEngine;
+import kvstore.cli.command.Engines;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.explain.StepJson;
 import kvstore.watch.StorePicture;
@@ -31,14 +32,14 @@ final class StateJson {
     }
 
     /** Returns the available engines, workloads and paces, for the page's menus. */
-    static String choices() throws IOException {
+    static String choices(List<StorageEngine> engines) throws IOException {
         StringWriter text = new StringWriter();
         JsonWriter json = new JsonWriter(text);
         json.beginObject();
         json.name("maxKeyBytes").value(Limits.MAX_KEY_BYTES);
         json.name("engines").beginArray();
-        for (StorageEngine engine : StorageEngine.all()) {
-            choice(json, engine.name(), engine.description());
+        for (StorageEngine engine : engines) {
+            choice(json, Engines.label(engine), engine.description());
         }
         json.endArray().name("workloads").beginArray();
         for (LiveWorkload traffic : LiveWorkload.values()) {
@@ -82,6 +83,7 @@ final class StateJson {
         json.name("temporary").value(about.temporary());
         json.name("mayWrite").value(about.mayWrite());
         json.name("durability").value(about.durability());
+        json.name("compacts").value(about.compacts());
     }
 
     private void player(WorkloadPlayer.State player) throws IOException {

@@ -9,7 +9,13 @@ import java.nio.file.Path;
  * @param description the engine's description
  * @param temporary whether the directory is deleted on close
  * @param mayWrite whether workloads and flushes are allowed
- * @param durability the durability mode, as spelled on the command line
+ * @param durability the durability mode in effect, as spelled on the command line
  */
 record StoreDescription(
-        String engine, String description, Path directory, boolean temporary, boolean mayWrite, String durability) {}
+        String engine,
+        String description,
+        Path directory,
+        boolean temporary,
+        boolean mayWrite,
+        String durability,
+        boolean compacts) {}

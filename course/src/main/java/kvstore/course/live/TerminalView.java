@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import kvstore.StorageEngine;
+import kvstore.cli.command.Engines;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.terminal.DisplayWidth;
 import kvstore.cli.terminal.Escaping;
@@ -167,9 +167,9 @@ public final class TerminalView {
     }
 
     private void nextEngine() throws IOException {
-        List<String> names =
-                StorageEngine.all().stream().map(StorageEngine::name).toList();
-        session.beginAnew(StorageEngine.named(successor(session.state().about().engine(), names)));
+        List<String> names = session.engines().stream().map(Engines::label).toList();
+        session.beginAnew(session.engines()
+                .get(names.indexOf(successor(session.state().about().engine(), names))));
         read = null;
     }
 

@@ -5,6 +5,7 @@ import static kvstore.cli.command.FlagGroup.DATA;
 import static kvstore.cli.command.FlagGroup.DURABILITY;
 import static kvstore.cli.command.FlagGroup.ENGINE;
 import static kvstore.cli.command.FlagGroup.LOGIN;
+import static kvstore.cli.command.FlagGroup.MINE;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Spec;
         })
 @Uses(
         value = {DATA, CONNECT},
-        local = {ENGINE, DURABILITY, TUNING},
+        local = {MINE, ENGINE, DURABILITY, TUNING},
         connected = LOGIN,
         connect = Connect.BY_FLAG)
 public final class ViewCommand extends Subcommand {

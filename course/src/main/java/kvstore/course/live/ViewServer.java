@@ -75,7 +75,7 @@ public final class ViewServer implements Closeable {
                 case "/" -> Reply.file("view.html", "text/html");
                 case "/view.css" -> Reply.file("view.css", "text/css");
                 case "/view.js" -> Reply.file("view.js", "text/javascript");
-                case "/choices" -> Reply.json(StateJson.choices());
+                case "/choices" -> Reply.json(StateJson.choices(session.engines()));
                 case "/state" -> Reply.json(StateJson.of(session.state()));
                 case "/explain" -> explain(exchange.getRequestURI().getRawQuery());
                 case "/control" -> control(exchange);

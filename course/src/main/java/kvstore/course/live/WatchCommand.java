@@ -4,6 +4,7 @@ import static kvstore.cli.command.FlagGroup.DURABILITY;
 import static kvstore.cli.command.FlagGroup.ENGINE;
 import static kvstore.cli.command.FlagGroup.LOCATION;
 import static kvstore.cli.command.FlagGroup.LOGIN;
+import static kvstore.cli.command.FlagGroup.MINE;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
         })
 @Uses(
         value = LOCATION,
-        local = {ENGINE, DURABILITY, TUNING},
+        local = {MINE, ENGINE, DURABILITY, TUNING},
         connected = LOGIN)
 public final class WatchCommand extends Subcommand {
     private static final int MAX_SECONDS = 3600;

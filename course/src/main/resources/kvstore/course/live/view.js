@@ -11,6 +11,7 @@ const plural = (n, one, many) => n === 1 ? '1 ' + one : number(n) + ' ' + many;
 
 const POLL_MILLIS = 100;
 const RETRY_MILLIS = 1000;
+const TIMEOUT_MILLIS = 5000;
 const ENDED = 'the program has ended; start it again and open the address that it prints';
 const NO_OPERATION = $('last-result').textContent;
 
@@ -56,7 +57,7 @@ function showAbout() {
   choose($('pace'), state.pace);
   $('engine').disabled = !state.temporary;
   for (const id of ['play', 'step', 'flush', 'compact']) $(id).disabled = !state.mayWrite;
-  $('compact').hidden = state.engine !== 'leveled';
+  $('compact').hidden = !state.compacts;
   $('play').textContent = state.playing ? 'Pause' : 'Play';
   $('play').classList.toggle('on', state.playing);
   $('hint').textContent = state.mayWrite
@@ -75,7 +76,15 @@ function showRate() {
     state.rates.map((r, i) => ((first + i) * step).toFixed(1) + ',' + (46 - 44 * r / most).toFixed(1)).join(' '));
 }
 
+// A design of the student's own need not describe its log, memory and tables. Its files are shown instead.
+const isDescribed = () => state.memtables.length > 0;
+const isMap = () => isDescribed() && state.memtables[0].limit === 0;
+const entries = n => n < 0 ? '– entries' : plural(n, 'entry', 'entries');
+
 function showLog() {
+  for (const id of ['log', 'memory-legend']) $(id).hidden = !isDescribed();
+  $('undescribed').hidden = isDescribed();
+  if (!isDescribed()) return;
   const log = state.log;
   const limit = Math.max(state.memtables[0].limit * 1.5, log.bytes, 1024);
   $('log-number').textContent = log.number;
@@ -93,15 +102,14 @@ function showMemtables() {
   const flushing = new Set(state.work.filter(w => w.kind === 'flush').map(w => w.log));
   $('memtables').replaceChildren(...state.memtables.map((memtable, i) => {
     const part = element('div', 'part memtable' + (flushing.has(memtable.log) && i > 0 ? ' busy' : ''));
-    const isMap = memtable.limit === 0;
-    part.append(element('div', 'name', isMap ? 'map' : i === 0 ? 'memtable' : 'full'));
+    part.append(element('div', 'name', isMap() ? 'map' : i === 0 ? 'memtable' : 'full'));
     const bar = element('div', 'bar');
     const fill = element('i', 'memory');
-    fill.style.width = (isMap ? 100 : Math.min(100, 100 * memtable.bytes / memtable.limit)) + '%';
+    fill.style.width = (isMap() ? 100 : Math.min(100, 100 * memtable.bytes / memtable.limit)) + '%';
     bar.append(fill);
     part.append(bar);
-    const words = size(memtable.bytes) + (isMap ? '' : ' of ' + size(memtable.limit)) + ', '
-      + (isMap ? plural(memtable.entries, 'key', 'keys') : plural(memtable.entries, 'write', 'writes'))
+    const words = size(memtable.bytes) + (isMap() ? '' : ' of ' + size(memtable.limit)) + ', '
+      + (isMap() ? plural(memtable.entries, 'key', 'keys') : plural(memtable.entries, 'write', 'writes'))
       + (i === 0 ? '' : ', of log ' + memtable.log + (flushing.has(memtable.log) ? ': being written out' : ': waits'));
     part.append(element('div', 'words', words));
     return part;
@@ -112,29 +120,30 @@ function showTables() {
   if (Date.now() > pathUntil) path = null;
   const merging = new Set(state.work.flatMap(w => w.tables));
   const now = new Set();
+  $('tables-title').textContent = isDescribed() ? 'Tables' : 'Files';
   $('tables-legend').hidden = state.levels.length === 0;
   $('work').textContent = state.work.map(w => w.text).join('; ');
   if (state.levels.length === 0) {
-    const why = state.engine === 'map'
+    const why = !isDescribed() ? 'None yet.' : isMap()
       ? 'This engine has none: all data are in the map, and the log keeps them safe.'
       : 'None yet: the first memtable is still filling.';
     $('levels').replaceChildren(element('p', 'dim', why));
     seen = now;
     return;
   }
-  const biggest = Math.max(...state.levels.flatMap(l => l.tables.map(t => t.bytes)));
+  const biggest = Math.max(1, ...state.levels.flatMap(l => l.tables.map(t => t.bytes)));
   $('levels').replaceChildren(...state.levels.map(level => {
     const row = element('div', 'level');
-    const head = element('div', '', level.level < 0 ? 'newest first' : 'level ' + level.level);
-    head.append(element('small', '', plural(level.count, 'table', 'tables') + ', ' + size(level.bytes)),
-      element('small', '', number(level.entries) + ' entries'));
+    const head = element('div', '', !isDescribed() ? 'by name' : level.level < 0 ? 'newest first' : 'level ' + level.level);
+    head.append(element('small', '', (isDescribed() ? plural(level.count, 'table', 'tables') : plural(level.count, 'file', 'files')) + ', ' + size(level.bytes)),
+      element('small', '', entries(level.entries)));
     const run = element('div', 'run');
     for (const table of level.tables) {
       now.add(table.name);
       const box = element('span', 'table');
       box.style.width = Math.max(10, 56 * table.bytes / biggest) + 'px';
-      box.title = table.name + ': ' + size(table.bytes) + ', ' + number(table.entries) + ' entries, '
-        + table.first + ' to ' + table.last;
+      box.title = table.name + ': ' + size(table.bytes)
+        + (table.entries < 0 ? '' : ', ' + entries(table.entries) + ', ' + table.first + ' to ' + table.last);
       box.setAttribute('role', 'img');
       box.setAttribute('aria-label', box.title);
       if (seen && !seen.has(table.name)) box.classList.add('fresh');
@@ -248,7 +257,7 @@ function forgetStore() {
 }
 
 function flush() {
-  const isEmpty = state.engine !== 'map' && state.memtables.every(memtable => memtable.entries === 0);
+  const isEmpty = isDescribed() && !isMap() && state.memtables.every(memtable => memtable.entries === 0);
   control('flush');
   if (isEmpty) say('The memtable is empty, so a flush writes no table. Press Step or Play first.');
 }
@@ -313,11 +322,11 @@ async function watch() {
   let why = null;
   let next = null;
   try {
-    const answer = await fetch('state');
+    const answer = await fetch('state', {signal: AbortSignal.timeout(TIMEOUT_MILLIS)});
     next = await answer.json();
     if (!answer.ok) why = next.error;
   } catch (e) {
-    why = ENDED;
+    why = e.name === 'TimeoutError' ? 'the program does not respond' : ENDED;
   }
   setTimeout(watch, why === null ? POLL_MILLIS : RETRY_MILLIS);
   showOffline(why);

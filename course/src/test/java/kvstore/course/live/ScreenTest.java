@@ -30,7 +30,7 @@ class ScreenTest {
     private LiveState state() {
         return new LiveState(
                 1,
-                new StoreDescription("leveled", "Leveled LSM Tree", Path.of("/tmp/kv"), true, true, "interval"),
+                new StoreDescription("leveled", "Leveled LSM Tree", Path.of("/tmp/kv"), true, true, "interval", true),
                 new StorePicture(
                         new StorePicture.LogPart(3, 60_000, 40_000, 500, 400),
                         List.of(

@@ -26,7 +26,7 @@ public final class MapEngine implements StorageEngine {
 
     @Override
     public String description() {
-        return "Simple Map";
+        return "In-Memory Map";
     }
 
     @Override

@@ -69,8 +69,7 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
     public KeyValueStore open(Path path, StoreOptions options) throws IOException {
         DataDirectory directory =
                 GuardedDirectory.open(path, name(), options.disk(), empty -> ManagedStore.create(this, empty));
-        return new StoreAdapter(
-                name(), new ManagedStore(this, directory, options.memtableBytes(), options.durability()));
+        return new StoreAdapter(new ManagedStore(this, directory, options.memtableBytes(), options.durability()));
     }
 
     @Override

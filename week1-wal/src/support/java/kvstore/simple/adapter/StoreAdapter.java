@@ -42,7 +42,6 @@ final class StoreAdapter implements KeyValueStore {
     /** Larger batches are written alone, so that a group stays far below the size limit of a log record. */
     private static final int MAX_GROUPED_BYTES = 16 << 10;
 
-    private final String engine;
     private final ManagedStore store;
     private final BatchWriter groupCommit = GroupCommit.around(this::commitAlone);
 
@@ -52,8 +51,7 @@ final class StoreAdapter implements KeyValueStore {
     /** The snapshots that still read from the store itself. */
     private final Set<LazySnapshot> snapshots = new HashSet<>();
 
-    StoreAdapter(String engine, ManagedStore store) {
-        this.engine = engine;
+    StoreAdapter(ManagedStore store) {
         this.store = store;
     }
 
@@ -205,13 +203,20 @@ final class StoreAdapter implements KeyValueStore {
         throw unsupported("checkpoints");
     }
 
-    private UnsupportedOperationException unsupported(String feature) {
-        return new UnsupportedOperationException(engine + " does not support " + feature + "; use the engine leveled");
+    private static UnsupportedOperationException unsupported(String feature) {
+        return new UnsupportedOperationException(
+                "this engine does not support " + feature + "; use the engine leveled");
     }
 
     @Override
     public synchronized StoreStats stats() {
         StorePicture picture = picture();
+        // A store that describes nothing has unknown sizes, which must not be reported as 0.
+        StoreStats sizes = picture.memtables().isEmpty() ? StoreStats.none() : sizesOf(picture);
+        return sizes.with("writes_stopped", store.hasFailed() ? 1 : 0, "(1: yes)");
+    }
+
+    private static StoreStats sizesOf(StorePicture picture) {
         List<TablePart> tables = picture.tables();
         // A get searches each unsorted table, and one table of each level from 1 on.
         long sortedRuns = tables.stream()
@@ -225,8 +230,7 @@ final class StoreAdapter implements KeyValueStore {
                         tables.size())
                 .with("log_size", picture.log().bytes(), "bytes")
                 .with("table_size", tables.stream().mapToLong(TablePart::bytes).sum(), "bytes")
-                .with("read_amplification", sortedRuns, "tables at most")
-                .with("writes_stopped", store.hasFailed() ? 1 : 0, "(1: yes)");
+                .with("read_amplification", sortedRuns, "tables at most");
     }
 
     @Override

@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
         rejects =
                 @Rejected(
                         flags = {ENGINE, DURABILITY, TUNING},
-                        advice = "its processes use simple-leveled with fixed settings; leave it out"))
+                        advice = "its processes use the engine week3 with fixed settings; leave it out"))
 final class LearnRunCommand extends Subcommand {
     @Mixin
     ProcessArguments target = new ProcessArguments();

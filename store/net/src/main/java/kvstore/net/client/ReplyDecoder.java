@@ -5,8 +5,6 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -83,19 +81,11 @@ public final class ReplyDecoder {
 
     /** The statistics in a reply. */
     public static StoreStats stats(Reply reply) {
-        Map<String, Figure> metrics = new LinkedHashMap<>();
-        reply.getFigures().getFiguresList().forEach(stat -> metrics.put(stat.getName(), stat));
-        // Start with the two statistics that every store reports.
-        StoreStats stats = StoreStats.of(take(metrics, "memtable_size"), take(metrics, "num_sstables"));
-        for (Figure stat : metrics.values()) {
+        StoreStats stats = StoreStats.none();
+        for (Figure stat : reply.getFigures().getFiguresList()) {
             stats = stats.with(stat.getName(), stat.getValue(), stat.getUnit());
         }
         return stats;
-    }
-
-    private static long take(Map<String, Figure> metrics, String name) {
-        Figure stat = metrics.remove(name);
-        return stat == null ? 0 : stat.getValue();
     }
 
     /** Returns the expiry time of an entry. Clusters report only the remaining TTL. */
