@@ -65,11 +65,13 @@ class ObservedEngineTest {
     @Test
     void tracedScanCountsAllOfItsReads() throws IOException {
         try (KeyValueStore store = filled(Engines.named("week2"))) {
+            long before = store.stats().value("bytes_read").orElseThrow();
+
             ExplainedOperation scan = ExplainedOperation.scan(store, KeyRange.all(), false, Long.MAX_VALUE);
 
             assertThat(scan.explanation().sum(Figure.BYTES_READ))
                     .isGreaterThan(TABLES * KEYS * 1000)
-                    .isEqualTo(store.stats().value("bytes_read").orElseThrow());
+                    .isEqualTo(store.stats().value("bytes_read").orElseThrow() - before);
         }
     }
 

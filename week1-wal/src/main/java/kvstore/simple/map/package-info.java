@@ -1,5 +1,5 @@
 /**
- * The engine {@code simple-map}: a sorted map in memory, and a log.
+ * The engine {@code week1}: a sorted map in memory, and a log.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

@@ -1,5 +1,5 @@
 /**
- * The engine {@code simple-lsm}: a log, a skip list and sorted tables. Start with {@code SimpleLsm}.
+ * The engine {@code week2}: a log, a skip list and sorted tables. Start with {@code SimpleLsm}.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

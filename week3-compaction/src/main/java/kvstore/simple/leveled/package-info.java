@@ -1,5 +1,5 @@
 /**
- * The engine {@code simple-leveled}: week 2's tree with compaction. Start with {@code LeveledTables}.
+ * The engine {@code week3}: week 2's tree with compaction. Start with {@code LeveledTables}.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */
