@@ -42,7 +42,7 @@ public enum Style {
 
     /** @param engine the engine's name and module */
     public String engine(String engine) {
-        return with("🧩 ", "Engine: " + engine + "; the course has -e week1, week2, week3");
+        return with("🧩 ", "Engine: " + engine + "; for a week's code: -e week1, week2, week3");
     }
 
     public String directory(String directory) {
