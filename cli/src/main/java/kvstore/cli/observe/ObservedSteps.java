@@ -17,7 +17,7 @@ import kvstore.explain.Step;
 import kvstore.explain.Step.Count;
 import kvstore.watch.StorePicture;
 
-/** Explains an operation by its I/O: a step for each use of a file, and a last one for all work in memory. */
+/** Explains an operation by its I/O: a step for each use of a file, and a last one for the remaining time. */
 public final class ObservedSteps {
     /** The place of the last step. Searches of memtables, filters, indexes and caches are not visible at the disk. */
     public static final Place ENGINE = Place.of(Place.Kind.STORE, "engine");
