@@ -87,7 +87,7 @@ class SimpleEnginesTest {
 
     @Test
     void statsCountOnlyTheUsersOperations() {
-        run.input("PUT a 1\nGET a\nSTATS ALL\nSTATS\n").kv("-e", "week2");
+        run.input("PUT a 1\nGET a\nSTATS ALL\nSTATS\n").kv("-e", "week2", "--durability", "sync");
 
         assertThat(run.output()).contains("gets: 1 calls", "files_per_get: 0.00", "files_per_seek: -", "fsyncs: 1\n");
     }

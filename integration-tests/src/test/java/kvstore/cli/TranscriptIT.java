@@ -22,6 +22,7 @@ class TranscriptIT {
 
     private static final String BANNER = """
             🚀 Distributed KV Store started (LSM Tree Mode)
+            🧩 Engine: leveled (store/leveled); for a week's code: -e week1, week2, week3
             📁 Data directory: ./data
             💾 MemTable threshold: 64MB
             📝 Commands: PUT <key> <value>, GET <key>, DELETE <key>, STATS, QUIT, HELP

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
+import kvstore.WrongEngineException;
+import kvstore.cli.observe.ObservedEngine;
 import kvstore.cli.store.RequiredEngine;
 import kvstore.cli.store.ScanIsolation;
 import kvstore.cli.store.StoreLocation;
@@ -91,7 +93,7 @@ public final class CommandContext {
     /** A learner's engine is not read, because its get may be unfinished. */
     private KeyValueStore requireWhole(KeyValueStore store) throws IOException {
         try {
-            if (flags.server().isEmpty() && !flags.mine && ShardGuard.isShard(store)) {
+            if (flags.server().isEmpty() && !flags.mine && ShardGuard.isShard(ObservedEngine.unobserved(store))) {
                 throw new IllegalArgumentException(flags.directoryPath() + " holds only one shard; serve it, and use"
                         + " --sharded --connect with all servers, or add --per-server to scan, count or export it");
             }
@@ -111,18 +113,23 @@ public final class CommandContext {
                     + " or a directory that is new or empty; --create creates one there anyway");
         }
         flags.tuning.requireSettingsOf(engine());
-        return reportTornTail(engine().open(directory, flags.storeOptions()), "truncated");
+        return reportTornTail(observedEngine().open(directory, flags.storeOptions()), "truncated");
     }
 
     /** A learner's engine may write anywhere during recovery, so it opens its store normally, without compaction. */
     private KeyValueStore openReadOnly() throws IOException {
         return flags.mine
                 ? reportTornTail(
-                        engine().open(
+                        observedEngine()
+                                .open(
                                         flags.directoryPath(),
                                         flags.storeOptions().withoutCompaction()),
                         "truncated")
-                : reportTornTail(engine().openReadOnly(flags.directoryPath(), flags.storeOptions()), "ignored");
+                : reportTornTail(observedEngine().openReadOnly(flags.directoryPath(), flags.storeOptions()), "ignored");
+    }
+
+    private StorageEngine observedEngine() throws IOException {
+        return Engines.observed(engine(), _ -> {});
     }
 
     private KeyValueStore reportTornTail(KeyValueStore store, String treatment) {
@@ -213,20 +220,36 @@ public final class CommandContext {
     }
 
     /**
-     * Returns the engine for the store's directory: the engine that created the store, or an incompatible engine that
-     * was requested, which will then reject the directory. If there is no store yet, returns the engine for a new one.
+     * Returns the engine that created the store. If there is no store yet, returns the engine for a new one.
+     *
+     * @throws IOException if the flags select an engine that cannot open the store
      */
     public StorageEngine engine() throws IOException {
         if (engine == null) {
-            engine = flags.mine ? flags.studentEngine().engine() : engineIn(flags.directoryPath());
+            Path directory = flags.directoryPath();
+            Optional<String> owner =
+                    DataDirectory.engineOf(directory, flags.storeOptions().disk());
+            StorageEngine chosen =
+                    flags.mine ? flags.studentEngine().engine() : engineIn(directory, owner.flatMap(Engines::find));
+            if (owner.isPresent() && !owner.get().equals(chosen.name())) {
+                throw wrongEngine(directory, owner.get(), chosen);
+            }
+            flags.displacedWeek()
+                    .ifPresent(week -> note("kv: the store of " + week + " is " + directory + ", not ./data"));
+            engine = chosen;
         }
         return engine;
     }
 
-    private StorageEngine engineIn(Path directory) throws IOException {
+    private static IOException wrongEngine(Path directory, String owner, StorageEngine chosen) {
+        return Engines.isOwnDesign(owner)
+                ? new IOException(directory + " is a store of your own design; open it with --mine --engine " + owner
+                        + " --data " + directory)
+                : new WrongEngineException(directory, Engines.label(owner), Engines.label(chosen));
+    }
+
+    private StorageEngine engineIn(Path directory, Optional<StorageEngine> owner) {
         Optional<StorageEngine> required = flags.requiredEngine();
-        Optional<StorageEngine> owner =
-                DataDirectory.engineOf(directory, flags.storeOptions().disk()).flatMap(Engines::find);
         if (owner.isEmpty()) {
             return flags.engineOfNewStore();
         }
@@ -235,7 +258,7 @@ public final class CommandContext {
             return owner.get();
         }
         if (!RequiredEngine.accepts(name, owner.get().name())) {
-            return required.orElseThrow(); // this engine will reject the directory
+            return required.orElseThrow();
         }
         note("kv: " + directory + " is a store of the engine " + owner.get().name()
                 + ", and is opened with it; leave out --engine " + name);

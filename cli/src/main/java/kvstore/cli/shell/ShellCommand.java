@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
@@ -102,9 +103,13 @@ public final class ShellCommand implements Callable<Integer> {
         if (server.isPresent()) {
             out.println(style.connected(Escaping.visible(server.get())));
         } else {
-            out.println(style.started(kindOf(context.engine())))
-                    .println(style.directory(Escaping.visible(flags.directory())))
-                    .println(style.memtableThreshold(ByteSize.exact(flags.tuning.memtableBytes())));
+            StorageEngine engine = context.engine();
+            out.println(style.started(kindOf(engine)))
+                    .println(style.engine(Engines.withModule(engine)))
+                    .println(style.directory(Escaping.visible(flags.directory())));
+            if (engine.week() > 1) { // a map has no memtable
+                out.println(style.memtableThreshold(ByteSize.exact(flags.tuning.memtableBytes())));
+            }
         }
         out.println(style.commands("PUT <key> <value>, GET <key>, DELETE <key>, STATS, QUIT, HELP"));
         out.flush();

@@ -73,13 +73,17 @@ public final class StudentCode {
     /**
      * Returns the engine that {@code --mine} runs.
      *
-     * @param name the value of {@code --engine}; {@code null} for the latest week's own design, or else its simple engine
+     * @param name the value of {@code --engine}. A week, by default the latest, selects its own design if there is one;
+     *     {@code my-week2} always selects the guided engine
      */
     public Choice choose(@Nullable String name) throws IOException {
         if (name == null) {
             return ownDesignFor(latest()).orElse(versionOf(latest()));
         }
         for (StorageEngine ours : Engines.simple()) {
+            if (name.equals(Engines.label(ours))) {
+                return ownDesignFor(ours).orElse(versionOf(ours));
+            }
             if (name.equals(ours.name().replace("simple-", "own-"))
                     && Exercises.of(weekOf(ours), root).ownTask().isPresent()) {
                 return ownDesignFor(ours)
@@ -88,7 +92,7 @@ public final class StudentCode {
                                         + name + "'"));
             }
         }
-        return versionOf(Engines.named(name));
+        return versionOf(Engines.named(name.replaceFirst("^" + Engines.MINE, "")));
     }
 
     /** Chooses the student's solutions of an engine's guided exercises. */
@@ -121,7 +125,7 @@ public final class StudentCode {
         StorageEngine ours = choice.ours;
         List<String> unwritten = choice.design.isPresent() ? List.of() : unwritten(ours);
         if (!unwritten.isEmpty()) {
-            throw new IllegalArgumentException("your " + ours.name() + " is not finished; write "
+            throw new IllegalArgumentException("your " + Engines.label(ours) + " is not finished; write "
                     + String.join(", ", unwritten) + " first (see 'kv learn check " + weekOf(ours) + "')");
         }
     }
@@ -133,8 +137,9 @@ public final class StudentCode {
         Exercises exercises = Exercises.of(weekOf(ours), root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory(exercises.week()), track, this::note);
         EngineBuild build = new EngineBuild(exercises, copy, track).withCurrentWeek();
-        Path classes = compile(build, choice.name());
-        choice.design.ifPresent(own -> note(own.note() + "; for that one, add -e " + ours.name()));
+        Path classes = compile(build, Engines.label(choice.name()));
+        choice.design.ifPresent(
+                own -> note(own.note() + "; for that one, add -e " + Engines.MINE + Engines.label(ours)));
         Watchdog.guardCommand();
         List<Path> libraries = build.libraries();
         List<String> classPath = new ArrayList<>(List.of(classes.toString(), System.getProperty("java.class.path")));

@@ -85,10 +85,19 @@ class OwnDesignTest {
         assertThat(run.errors()).contains("own-map: your own design");
         assertThat(engineIn(student.copy(WEEK1).resolve("data/own-map"))).isEqualTo("own-map");
 
+        assertThat(run.kv("--mine", "-e", "week1", "stats")).as(run::errors).isZero();
+        assertThat(run.errors()).contains("own-map: your own design", "add -e my-week1");
+        assertThat(run.output()).contains("memtable_size: -", "recovery_bytes_read: ");
+
+        assertThat(run.kv("--mine", "-e", "my-week1", "watch", "--listing", "0", "--paused", "--plain"))
+                .as(run::errors)
+                .isZero();
+        assertThat(run.output()).startsWith("kv watch | my-week1 |");
+
         assertThat(run.kv("crash-lab", "--mine", "-e", "own-map", "--plain", "--scenario", "reopen"))
                 .as(run::errors)
                 .isZero();
-        assertThat(run.output()).contains("\nown-map", "\nsimple-map");
+        assertThat(run.output()).contains("\nown-map", "\nweek1");
 
         run.kv("compare", "--mine", "--engines=simple-map", "--runs=1", "--num=100", "--workloads=fillrandom");
         assertThat(run.output())

@@ -173,8 +173,7 @@ class StudentCodeTest {
 
         assertThat(run.output())
                 .containsPattern("again: .* --mine")
-                .containsPattern(
-                        "\nmy-simple-map.{48,}\nsimple-map.{1,41}\n"); // only the first row reaches the column LOST
+                .containsPattern("\nmy-week1.{48,}\nweek1.{1,41}\n"); // only the first row reaches the column LOST
     }
 
     @Test
