@@ -43,6 +43,18 @@ class OneShotIT {
     }
 
     @Test
+    void weekGetsItsOwnDirectoryIfAnotherEngineHasTheDefault() throws Exception {
+        KvProcess kv = new KvProcess(directory);
+        kv.kv("put", "a", "leveled");
+
+        assertThat(kv.kv("-e", "week2", "put", "a", "week2").err()).contains("./data-week2");
+
+        assertThat(kv.kv("-e", "week2", "get", "a").out()).isEqualTo("week2");
+        assertThat(kv.kv("get", "a").out()).isEqualTo("leveled");
+        assertThat(kv.kv("-e", "week2", "-d", "data", "get", "a").status()).isEqualTo(4);
+    }
+
+    @Test
     void openDirectoryIsRefusedWithTheHoldersProcessId() throws Exception {
         KvProcess kv = new KvProcess(directory);
         Process holder = kv.start();
