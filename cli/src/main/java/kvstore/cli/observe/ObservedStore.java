@@ -2,6 +2,7 @@ package kvstore.cli.observe;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import kvstore.Cursor;
@@ -49,7 +50,7 @@ final class ObservedStore extends TransparentStore {
     @Override
     public byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException {
         Operation get = new Operation(trace);
-        byte[] value = get.<byte @Nullable []>run(() -> store.get(key));
+        byte[] value = get.run(() -> Optional.ofNullable(store.get(key))).orElse(null);
         gets.add(get.activity);
         get.explain(Action.SEARCH, value == null ? Outcome.ABSENT : Outcome.FOUND);
         return value;
@@ -176,7 +177,7 @@ final class ObservedStore extends TransparentStore {
             this.trace = trace;
         }
 
-        <T extends @Nullable Object> T run(Work<T> work) throws IOException {
+        <T> T run(Work<T> work) throws IOException {
             long begun = System.nanoTime();
             T result = disk.record(activity, work);
             nanos += System.nanoTime() - begun;

@@ -40,7 +40,7 @@ public enum Style {
         return with("🚀 ", "Following " + leader + " in " + copy + (reads.isEmpty() ? "" : ", reads at " + reads));
     }
 
-    /** @param engine the engine's name and module */
+    /** Returns the line about the running engine, given its name and module. */
     public String engine(String engine) {
         return with("🧩 ", "Engine: " + engine + "; for a week's code: -e week1, week2, week3");
     }
