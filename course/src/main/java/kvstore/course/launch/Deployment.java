@@ -55,6 +55,9 @@ public final class Deployment {
     /** The Raft groups, by the prefix of their processes' names. A single cluster has the empty prefix. */
     private final Map<String, RaftCluster> groups;
 
+    /** The processes of a failed start, whose crashes have been reported already. */
+    private final List<LocalProcess> failed = new ArrayList<>();
+
     private Deployment(Path directory, List<LocalProcess> processes, Map<String, RaftCluster> groups) {
         this.directory = directory;
         this.processes = processes;
@@ -235,6 +238,7 @@ public final class Deployment {
                 LocalProcess.kill(process.toHandle());
             }
             reportCrashes(stopped, environment);
+            failed.addAll(stopped);
             throw e;
         }
     }
@@ -298,7 +302,8 @@ public final class Deployment {
                 killed.add(process.name());
             }
         }
-        reportCrashes(selected, environment);
+        reportCrashes(
+                selected.stream().filter(process -> !failed.contains(process)).toList(), environment);
         return killed;
     }
 

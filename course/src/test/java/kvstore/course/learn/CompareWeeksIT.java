@@ -80,7 +80,8 @@ class CompareWeeksIT {
 
         assertThat(cells("  writes lost")).containsExactly("–", "–");
         assertThat(run.errors())
-                .contains("ServerMain.java", "my-week4: server exited while starting; to keep the logs");
+                .containsOnlyOnce("ServerMain.java")
+                .contains("my-week4: server exited while starting; to keep the logs");
     }
 
     @Test
