@@ -327,20 +327,11 @@ public final class CommandContext {
 
     /** Encodes a key argument as UTF-8; returns {@code null} if the argument is absent. */
     public static byte @Nullable [] keyOrNull(@Nullable String argument) {
-        return argument == null ? null : bytes("key", argument);
+        return argument == null ? null : bytes(argument);
     }
 
-    /**
-     * Encodes a key or value argument as UTF-8.
-     *
-     * @param what {@code key} or {@code value}, for the error message
-     */
-    public static byte[] bytes(String what, String argument) {
-        if (argument.indexOf('\uFFFD') >= 0) {
-            throw new IllegalArgumentException("the " + what + " is not UTF-8, so Java could not preserve its bytes;"
-                    + " pass it to 'kv import -' as key_b64 and value_b64"
-                    + (what.equals("value") ? ", or pipe it: kv put KEY -" : ""));
-        }
+    /** Encodes a key or value argument as UTF-8. */
+    public static byte[] bytes(String argument) {
         return argument.getBytes(StandardCharsets.UTF_8);
     }
 }

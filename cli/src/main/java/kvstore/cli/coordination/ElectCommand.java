@@ -56,10 +56,10 @@ public final class ElectCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Duration time = TimeSpan.parse("--ttl", timeToLive);
-        byte[] candidate = CommandContext.bytes("value", value);
+        byte[] candidate = CommandContext.bytes(value);
         try (ClusterStore store = context.openCluster("elect")) {
-            Lock office = new Lock(store, CommandContext.bytes("key", name));
-            LockNameGuard.refuse(store, CommandContext.bytes("key", name));
+            Lock office = new Lock(store, CommandContext.bytes(name));
+            LockNameGuard.refuse(store, CommandContext.bytes(name));
             boolean ending = false;
             while (!ending && !Thread.currentThread().isInterrupted()) {
                 Optional<Lease> won = stand(office, candidate, time);

@@ -59,7 +59,7 @@ public final class LockCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        byte[] key = CommandContext.bytes("key", name);
+        byte[] key = CommandContext.bytes(name);
         Duration time = TimeSpan.parse("--ttl", timeToLive);
         try (ClusterStore store = context.openCluster("lock")) {
             Lease lease = take(store, key, time);
@@ -75,8 +75,7 @@ public final class LockCommand extends Subcommand {
     }
 
     private Lease take(ClusterStore store, byte[] key, Duration time) throws IOException, InterruptedException {
-        byte[] owner = CommandContext.bytes(
-                "value", "process " + ProcessHandle.current().pid());
+        byte[] owner = CommandContext.bytes("process " + ProcessHandle.current().pid());
         Lock lock = new Lock(store, key);
         Optional<Lease> free = lock.tryTake(owner, time);
         if (free.isPresent()) {

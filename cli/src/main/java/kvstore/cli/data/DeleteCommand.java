@@ -58,7 +58,7 @@ public final class DeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (prefix != null) {
-            return deletePrefix(CommandContext.bytes("prefix", prefix));
+            return deletePrefix(CommandContext.bytes(prefix));
         }
         byte[] key = SingleKeyParser.of("delete", words);
         Limits.checkKey(key);

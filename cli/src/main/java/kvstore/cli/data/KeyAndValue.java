@@ -37,7 +37,7 @@ public final class KeyAndValue {
                     + " words; quote the value, as in kv " + command + " KEY 'a value', or pipe it: … | kv " + command
                     + " KEY -");
         }
-        byte[] key = CommandContext.bytes("key", words.getFirst());
+        byte[] key = CommandContext.bytes(words.getFirst());
         Limits.checkKey(key);
         return key;
     }
@@ -46,7 +46,7 @@ public final class KeyAndValue {
     public byte[] readValue(CommandContext context) throws IOException {
         byte[] value = readsInput
                 ? context.environment().in().readNBytes(Limits.MAX_VALUE_BYTES + 1)
-                : CommandContext.bytes("value", words.getLast());
+                : CommandContext.bytes(words.getLast());
         Limits.checkValue(value);
         return value;
     }

@@ -16,6 +16,6 @@ public final class SingleKeyParser {
             throw new IllegalArgumentException(command + " takes one key, but got " + words.size()
                     + " words; quote a key with spaces: kv " + command + " 'a key'");
         }
-        return CommandContext.bytes("key", words.get(0));
+        return CommandContext.bytes(words.get(0));
     }
 }

@@ -15,7 +15,7 @@ public final class WatchPrinter {
     private WatchPrinter() {}
 
     public static void print(String prefix, CommandContext context) throws IOException, InterruptedException {
-        byte[] bytes = prefix.isEmpty() ? new byte[0] : CommandContext.bytes("key", prefix);
+        byte[] bytes = prefix.isEmpty() ? new byte[0] : CommandContext.bytes(prefix);
         try (ClusterStore store = context.openCluster("watch PREFIX");
                 Watch watch = store.watch(WatchQuery.prefix(bytes).onlyNew())) {
             while (!Thread.currentThread().isInterrupted()) {

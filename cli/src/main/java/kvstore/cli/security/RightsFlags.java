@@ -65,7 +65,7 @@ final class RightsFlags {
                 ? List.of(ByteString.EMPTY)
                 : typed.stream()
                         .distinct()
-                        .map(prefix -> ByteString.copyFrom(CommandContext.bytes("prefix", prefix)))
+                        .map(prefix -> ByteString.copyFrom(CommandContext.bytes(prefix)))
                         .toList();
     }
 }
