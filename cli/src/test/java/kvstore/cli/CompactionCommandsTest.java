@@ -1,5 +1,6 @@
 package kvstore.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -50,6 +51,17 @@ class CompactionCommandsTest {
         assertThat(run.kv("--engine", "leveled", "checkpoint", copy.toString())).isEqualTo(3);
         assertThat(run.errors()).contains(table.toString());
         assertThat(copy).isEmptyDirectory();
+    }
+
+    @Test
+    void checkpointOfLsmFailsAtACorruptValue() throws IOException {
+        run.kv("--engine", "lsm", "put", "a", "a long value");
+        run.kv("flush");
+        String table = Files.readString(onlyTable(), ISO_8859_1);
+        Files.writeString(onlyTable(), table.replace("long", "lung"), ISO_8859_1);
+
+        assertThat(run.kv("checkpoint", temporary.resolve("copy").toString())).isEqualTo(3);
+        assertThat(run.errors()).contains(onlyTable().toString());
     }
 
     private Path tableWithACorruptBlock() throws IOException {

@@ -75,6 +75,17 @@ class ImportedFilesTest {
     }
 
     @Test
+    void exportNamedGzIsCompressedAndImportsAgain() {
+        String file = temporary.resolve("dump.jsonl.GZ").toString();
+        run.kv("put", "a", "1");
+        assertThat(run.kv("export", file)).isZero();
+        run = new Run(temporary.resolve("other"));
+
+        assertThat(run.kv("import", file)).as(run.errors()).isZero();
+        assertThat(scan()).isEqualTo("a\t1\n");
+    }
+
+    @Test
     void corruptGzipStoresNothing() throws IOException {
         byte[] whole = gzip("key\tvalue\n" + "a\t1\n".repeat(50_000));
         byte[] wrongChecksum = whole.clone();

@@ -20,6 +20,7 @@ import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Output;
 import kvstore.cli.transfer.ExportedDeadline;
 import kvstore.cli.transfer.JsonLine;
+import kvstore.cli.transfer.TextFile;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.production.settings.SettingsClient;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
 public final class ExportCommand extends Subcommand {
     private static final int REPORT_EVERY = 1000;
 
-    @Parameters(paramLabel = "FILE", description = "The file; - writes to standard output.")
+    @Parameters(paramLabel = "FILE", description = "The file; *.gz is compressed, and - is standard output.")
     String file = "";
 
     @Option(names = "--deadlines", hidden = true, description = "The default.")
@@ -97,7 +98,8 @@ public final class ExportCommand extends Subcommand {
 
     private long writeFile(KeyValueStore store, Path target) throws IOException {
         long[] exported = new long[1];
-        AtomicFile.writePrivate(target, out -> exported[0] = write(store, out));
+        AtomicFile.Content entries = out -> exported[0] = write(store, out);
+        AtomicFile.writePrivate(target, TextFile.isGzip(file) ? out -> out.writeGzip(entries) : entries);
         return exported[0];
     }
 

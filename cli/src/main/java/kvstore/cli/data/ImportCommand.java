@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.zip.ZipException;
 import kvstore.KeyValueStore;
@@ -68,7 +67,7 @@ public final class ImportCommand extends Subcommand {
         Charset encoding = flags.charset();
         boolean standardInput = file.equals("-");
         if (!standardInput && Files.isRegularFile(Path.of(file))) {
-            importFile(Path.of(file), file.toLowerCase(Locale.ROOT).endsWith(".gz"), encoding);
+            importFile(Path.of(file), TextFile.isGzip(file), encoding);
         } else {
             try (InputStream in = standardInput ? context.environment().in() : open(Path.of(file))) {
                 importPipe(new TextFile(in, false, encoding));

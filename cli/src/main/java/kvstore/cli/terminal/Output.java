@@ -1,17 +1,22 @@
 package kvstore.cli.terminal;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** A data output stream, to standard output or a file, that distinguishes a broken pipe from other write failures. */
 public final class Output {
     /** The colours that commands print themselves. */
     private static final String COLOUR = "\\e\\[(\\d;)?(0|1|2|[39][0-7])m";
+
+    private static final int GZIP_BUFFER_BYTES = 1 << 16;
 
     private final OutputStream stream;
     private final String name;
@@ -67,6 +72,23 @@ public final class Output {
     public void flush() throws IOException {
         try {
             stream.flush();
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Writes content as one gzip member. */
+    public void writeGzip(AtomicFile.Content content) throws IOException {
+        OutputStream gzip;
+        try {
+            gzip = new BufferedOutputStream(
+                    new GZIPOutputStream(CloseShieldOutputStream.wrap(stream), GZIP_BUFFER_BYTES), GZIP_BUFFER_BYTES);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+        content.writeTo(new Output(gzip, name));
+        try {
+            gzip.close(); // only after success, because the trailer marks the content as complete
         } catch (IOException e) {
             throw failure(e);
         }

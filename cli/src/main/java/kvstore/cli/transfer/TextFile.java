@@ -6,6 +6,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import kvstore.cli.terminal.TextInput;
 import org.apache.commons.io.input.BoundedInputStream;
@@ -26,6 +27,11 @@ public final class TextFile {
         file = BoundedInputStream.builder().setInputStream(in).get();
         InputStream bytes = isGzip ? new WholeGzip(file, BUFFER_BYTES) : file;
         text = new BufferedInputStream(TextInput.asUtf8(bytes, encoding), BUFFER_BYTES);
+    }
+
+    /** Returns whether a file of this name is compressed, in an import and in an export. */
+    public static boolean isGzip(String name) {
+        return name.toLowerCase(Locale.ROOT).endsWith(".gz");
     }
 
     /** Returns whether the text begins with a JSON object, or an array of them. Consumes no input. */
