@@ -70,7 +70,9 @@ public final class Engines {
 
     /** Returns whether an engine was compiled from the student's working copy. */
     public static boolean isMine(StorageEngine engine) {
-        return Failures.STUDENT_LOADER.equals(engine.getClass().getClassLoader().getName());
+        return isOwnDesign(engine.name())
+                || Failures.STUDENT_LOADER.equals(
+                        engine.getClass().getClassLoader().getName());
     }
 
     /** Returns the directory of the module that has an engine's code, or of which the student's code is a copy. */
@@ -91,8 +93,7 @@ public final class Engines {
 
     /** Returns the label and the place of the code, such as {@code week2 (week2-lsm)}. */
     public static String withModule(StorageEngine engine) {
-        boolean isCopy = isMine(engine) || isOwnDesign(engine.name());
-        return label(engine) + " (" + (isCopy ? "your copy of " : "") + module(engine) + ")";
+        return label(engine) + " (" + (isMine(engine) ? "your copy of " : "") + module(engine) + ")";
     }
 
     /**

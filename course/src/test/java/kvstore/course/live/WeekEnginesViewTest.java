@@ -41,6 +41,7 @@ class WeekEnginesViewTest {
         try (LiveViewSession session = Sessions.begin(new OwnLsmEngine())) {
             LiveState state = flushed(session);
 
+            assertThat(session.engines()).map(Engines::label).startsWith("own-lsm", "week1");
             assertThat(StateJson.of(state)).contains("\"memtables\":[]", "files/wal.log");
             assertThat(Screen.of(state, session.explain("a".getBytes(UTF_8)), new Screen.Look(false, true), 80, 40))
                     .anyMatch(line -> line.contains("not measured"))
