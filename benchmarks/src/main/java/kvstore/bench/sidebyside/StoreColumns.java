@@ -29,8 +29,6 @@ public record StoreColumns(Results results, Map<String, String> titles) {
         KNOWN.put("rocksdb-bloom", "RocksDB");
         KNOWN.put("lmdb", "LMDB");
         KNOWN.put("mvstore", "MVStore");
-        KNOWN.put("leveldb", "LevelDB");
-        KNOWN.put("mapdb", "MapDB");
     }
 
     /** Returns columns for the given stores, titled with their command-line names. */

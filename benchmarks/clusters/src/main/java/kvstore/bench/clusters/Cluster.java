@@ -24,17 +24,13 @@ interface Cluster extends Closeable {
     CompletableFuture<?> get(byte[] key);
 
     /** Reads up to {@code entries} key-value pairs, starting at {@code from}. */
-    default void scan(byte[] from, int entries) throws IOException {
-        throw new UnsupportedOperationException(name() + " has no scan by key");
-    }
+    void scan(byte[] from, int entries) throws IOException;
 
     /** Writes synchronously, retrying while there is no leader. */
     void putPatiently(byte[] key, byte[] value) throws IOException;
 
     /** Kills the leader's process without a graceful shutdown. */
-    default void killLeader() throws IOException, InterruptedException {
-        throw new UnsupportedOperationException("failover is not measured for " + name());
-    }
+    void killLeader() throws IOException, InterruptedException;
 
     List<ProcessHandle> processes() throws IOException;
 }

@@ -13,11 +13,10 @@ import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
-import org.apache.zookeeper.Version;
 
 /**
- * {@code benchmarks/run clusters [ROUNDS] [SECONDS] [PAGE]}: compares this project's cluster with etcd, ZooKeeper and
- * Redis, and writes a table to a page or to standard output.
+ * {@code benchmarks/run clusters [ROUNDS] [SECONDS] [PAGE]}: compares this project's cluster with etcd,
+ * and writes a table to a page or to standard output.
  */
 public final class ClustersMain {
     private ClustersMain() {}
@@ -32,8 +31,6 @@ public final class ClustersMain {
         MachineInfo machine = MachineInfo.look(parent);
         List<Function<Path, Cluster>> clusters = List.of(
                 EtcdCluster::new,
-                ZooKeeperCluster::new,
-                RedisCluster::new,
                 nodes -> new OurCluster(nodes, OurCluster.Kind.STANDARD),
                 nodes -> new OurCluster(nodes, OurCluster.Kind.ENCRYPTED));
         Map<String, Map<String, List<Double>>> metrics = new LinkedHashMap<>();
@@ -63,37 +60,31 @@ public final class ClustersMain {
         StringBuilder page = new StringBuilder(String.format(
                 Locale.ROOT,
                 """
-                ## Our cluster beside etcd, ZooKeeper and Redis
+                ## Our cluster beside etcd
 
-                Each cluster has three nodes with their defaults. etcd, ZooKeeper and ours fsync each write on a quorum before they acknowledge it. Redis
-                fsyncs it on one node, and waits until another one has received it (`WAIT 1`); its reads are not linearizable. Keys have 16 bytes, and
-                values 100 random bytes. After the cold rows, each cluster warms up: for %d seconds if it runs on Java, otherwise for %d.
+                Each cluster has three nodes with their defaults, and fsyncs each write on a quorum before it acknowledges it. Keys have 16 bytes, and
+                values 100 random bytes. After the cold rows, ours warms up for %d seconds, and etcd for %d.
 
                 Our nodes have the JVM options of `kv cluster start`. In the last column, they also use [certificates](../security.md).
 
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
                 That favours ours in every row with several requests in flight. Our client also combines waiting puts of one key into one request.
-                etcd's requests go directly to its leader through gRPC stubs, so its rates are higher than through jetcd above. ZooKeeper needs two
-                requests for the first put of each key.
+                etcd's requests go directly to its leader through gRPC stubs, so its rates are higher than through jetcd above.
 
-                | | etcd %s | ZooKeeper %s | Redis %s | ours | ours ÷ etcd | with TLS |
-                |---|---:|---:|---:|---:|---:|---:|
+                | | etcd %s | ours | ours ÷ etcd | with TLS |
+                |---|---:|---:|---:|---:|
                 """,
                 Measurement.warmUpSeconds(seconds),
                 Measurement.SHORT_WARM_UP_SECONDS,
-                ProgramVersion.of("etcd"),
-                Version.getVersion().replaceFirst("-.*", ""),
-                ProgramVersion.of("redis-server")));
+                ProgramVersion.of("etcd")));
         metrics.forEach((name, both) -> {
             double etcd = median(both, "etcd");
             double ours = median(both, OurCluster.Kind.STANDARD.column());
             page.append(String.format(
                     Locale.ROOT,
-                    "| %s | %s | %s | %s | %s | %.2f | %s |%n",
+                    "| %s | %s | %s | %.2f | %s |%n",
                     name,
                     shown(etcd),
-                    shown(median(both, "ZooKeeper")),
-                    shown(median(both, "Redis, WAIT 1")),
                     shown(ours),
                     ours / etcd,
                     shown(median(both, OurCluster.Kind.ENCRYPTED.column()))));

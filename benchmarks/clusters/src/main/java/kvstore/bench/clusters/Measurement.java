@@ -81,37 +81,20 @@ final class Measurement {
         for (int inFlight : IN_FLIGHT_GETS) {
             metrics.put("warm: linearizable gets/s, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
         }
-        measure("warm: scans/s, 100 keys each, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
+        metrics.put("warm: scans/s, 100 keys each, " + SCANS_IN_FLIGHT + " in flight", scansPerSecond());
         metrics.put("memory of three nodes, MiB", memoryMebibytes(cluster.processes()));
-    }
-
-    /** Measures a metric, or skips it if the cluster does not support the operation. */
-    private void measure(String name, Callable<Double> metric) throws IOException, InterruptedException {
-        try {
-            metrics.put(name, metric.call());
-        } catch (UnsupportedOperationException e) {
-            System.err.println("  " + e.getMessage());
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IOException(e);
-        }
     }
 
     /** Warms up the JIT for long enough that the results are stable. */
     private void warmUp() throws IOException, InterruptedException {
         long seconds = cluster.warmsUpSlowly() ? warmUpSeconds(secondsEach) : SHORT_WARM_UP_SECONDS;
         long started = System.nanoTime();
-        perSecond(256, key -> cluster.put(key, value)); // Redis's client opens a connection for each request in flight
+        perSecond(256, key -> cluster.put(key, value));
         while (System.nanoTime() - started < TimeUnit.SECONDS.toNanos(seconds)) {
             perSecond(1, key -> cluster.put(key, value));
             perSecond(64, key -> cluster.put(key, value));
             perSecond(64, cluster::get);
-            try {
-                scansPerSecond();
-            } catch (UnsupportedOperationException none) {
-                // No scans to warm up.
-            }
+            scansPerSecond();
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * Benchmarks this project's cluster against etcd, ZooKeeper and Redis. Each runs as three local processes and fsyncs
+ * Benchmarks this project's cluster against etcd. Each runs as three local processes and fsyncs
  * writes before acknowledging them. The entry point is {@link kvstore.bench.clusters.ClustersMain}.
  *
  * <p><b>Internal:</b> this package may change in any release.
