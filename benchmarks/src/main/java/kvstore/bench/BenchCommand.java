@@ -32,13 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        subcommands = {
-            GrowthCommand.class,
-            SizesCommand.class,
-            MemoryCommand.class,
-            RenderCommand.class,
-            PublishCommand.class
-        },
+        subcommands = {SizesCommand.class, RenderCommand.class, PublishCommand.class},
         description = "Benchmarks stores with the workloads of LevelDB's db_bench.",
         footer = {
             "",
@@ -156,7 +150,7 @@ public class BenchCommand implements Callable<Integer> {
                 .with(Compressions.named(compression.get().orElse("none")), compressible, writesPerSecond);
         Results results = new Runner(plan, providers, rounds, jvmArguments, common.directory())
                 .run(common.command(), common.progress());
-        String page = MarkdownReport.of(results, "", "");
+        String page = MarkdownReport.of(results, "");
         if (!results.hasMeasurements()) {
             common.show(page);
             common.progress().accept("nothing was measured, so no file was written");

@@ -10,7 +10,6 @@ import kvstore.TableOptions;
 import kvstore.bench.growth.GrowthReport;
 import kvstore.bench.growth.GrowthRunner;
 import kvstore.bench.growth.GrowthSettings;
-import kvstore.bench.growth.Sweep;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.LargePages;
 import kvstore.bench.report.Provenance;
@@ -120,7 +119,7 @@ final class PublishCommand implements Callable<Integer> {
         ExternalCpuLoad others = ExternalCpuLoad.since();
         Plan plan = plan(ReadmeTable.WORKLOADS).with(TableOptions.DEFAULTS.compression(), COMPRESSIBLE_PERCENT, 0);
         Results results = measure(plan, headlineStores(), rounds);
-        common.show(MarkdownReport.of(results, "", ""));
+        common.show(MarkdownReport.of(results, ""));
         others.require();
         String command = page == null ? "benchmarks/run readme" : "benchmarks/run publish";
         ReadmeTable table = new ReadmeTable(results, rounds + " rounds of " + Provenance.by(command));
@@ -165,6 +164,6 @@ final class PublishCommand implements Callable<Integer> {
                         STEP_LIMIT_SECONDS,
                         common.directory(),
                         common.progress())
-                .run("", List.of(Sweep.SIZES));
+                .run("");
     }
 }

@@ -11,8 +11,6 @@ import kvstore.bench.growth.GrowthNotes;
 import kvstore.bench.growth.GrowthPages;
 import kvstore.bench.growth.GrowthPlot;
 import kvstore.bench.growth.GrowthReport;
-import kvstore.bench.memory.MemoryReport;
-import kvstore.bench.memory.MemorySection;
 import kvstore.bench.report.Json;
 import kvstore.bench.sidebyside.HtmlReport;
 import kvstore.bench.sidebyside.MarkdownReport;
@@ -26,15 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReportDirectory(Path directory) {
     static final String SIDE_BY_SIDE = "report.json";
-    static final String GROWTH = "growth.json";
     static final String SIZES = "sizes.json";
-    static final String MEMORY = "memory.json";
 
     private static final Map<String, Class<? extends Record>> FILES = new TreeMap<>(Map.of(
             SIDE_BY_SIDE, Results.class,
-            GROWTH, GrowthReport.class,
-            SIZES, GrowthReport.class,
-            MEMORY, MemoryReport.class));
+            SIZES, GrowthReport.class));
 
     /**
      * Checks before a benchmark starts that its report can be written.
@@ -55,7 +49,7 @@ public record ReportDirectory(Path directory) {
                 load(file.getKey(), file.getValue());
             }
         }
-        for (String notes : List.of("notes.md", "growth-notes.md", "sizes-notes.md")) {
+        for (String notes : List.of("notes.md", "sizes-notes.md")) {
             text(notes);
         }
     }
@@ -90,25 +84,17 @@ public record ReportDirectory(Path directory) {
     public void render(@Nullable Path readme) throws IOException {
         Results results = load(SIDE_BY_SIDE, Results.class);
         if (results != null) {
-            MemoryReport memory = load(MEMORY, MemoryReport.class);
-            String markdown =
-                    MarkdownReport.of(results, memory == null ? "" : MemorySection.of(memory), text("notes.md"));
-            Files.writeString(directory.resolve("report.md"), markdown);
+            Files.writeString(directory.resolve("report.md"), MarkdownReport.of(results, text("notes.md")));
             Files.writeString(directory.resolve("report.html"), HtmlReport.of(results));
             if (readme != null) {
                 Files.writeString(readme, ReadmeTable.of(results).putInto(Files.readString(readme)));
             }
         }
-        renderGrowth(GROWTH, "growth");
-        renderGrowth(SIZES, "sizes");
-    }
-
-    private void renderGrowth(String file, String page) throws IOException {
-        GrowthReport growth = load(file, GrowthReport.class);
+        GrowthReport growth = load(SIZES, GrowthReport.class);
         if (growth != null) {
-            GrowthPages pages = new GrowthPages(growth, GrowthNotes.parse(text(page + "-notes.md")));
-            Files.writeString(directory.resolve(page + ".md"), pages.markdown());
-            Files.writeString(directory.resolve(page + ".html"), pages.html());
+            GrowthPages pages = new GrowthPages(growth, GrowthNotes.parse(text("sizes-notes.md")));
+            Files.writeString(directory.resolve("sizes.md"), pages.markdown());
+            Files.writeString(directory.resolve("sizes.html"), pages.html());
             for (GrowthPlot figure : growth.figures()) {
                 Files.writeString(
                         directory.resolve(figure.file()), pages.plot(figure).standalone());

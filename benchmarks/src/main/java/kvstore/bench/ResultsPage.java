@@ -64,7 +64,7 @@ public final class ResultsPage {
         page.heading("Operations a second");
         page.paragraph(
                 "Only the fillsync rows wait for an fsync. In the others, a write survives the end of the process, but not"
-                        + " a power loss. MVStore, LMDB and MapDB have no log, so they do less.");
+                        + " a power loss. MVStore and LMDB have no log, so they do less.");
         page.table(columns.rates());
         page.paragraph(
                 "The disk's fsync time changes within minutes, so the fillsync rows [vary severalfold between runs](README.md#limits).");
@@ -119,18 +119,18 @@ public final class ResultsPage {
                 sizes.settings().memtableBytes() >> 20,
                 String.join(" ", sizes.jvmArguments())));
         Table table = new Table("keys and values, MB", LARGE);
-        for (long step : Sweep.SIZES.steps(sizes.settings())) {
+        for (long step : Sweep.steps(sizes.settings())) {
             table.row(
                     String.format(Locale.ROOT, "%,d", step / 1_000_000),
                     LARGE.stream().map(metric -> both(step, metric)).toList());
         }
         page.table(table);
-        sizes.gaps(Sweep.SIZES).forEach(gap -> page.paragraph("**Failed:** " + gap.store() + ": " + gap.failure()));
+        sizes.gaps().forEach(gap -> page.paragraph("**Failed:** " + gap.store() + ": " + gap.failure()));
     }
 
     private String both(long step, String metric) {
         return sizes.stores().stream()
-                .map(store -> Numbers.rate(sizes.median(Sweep.SIZES, step, store.name(), metric)))
+                .map(store -> Numbers.rate(sizes.median(step, store.name(), metric)))
                 .collect(Collectors.joining(" / "));
     }
 }

@@ -3,9 +3,12 @@ package kvstore.bench;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kvstore.bench.growth.GrowthNotes;
+import kvstore.bench.growth.GrowthPages;
 import kvstore.bench.growth.GrowthReport;
+import kvstore.bench.growth.GrowthRunner;
 import kvstore.bench.growth.GrowthSettings;
-import kvstore.bench.growth.Sweep;
+import kvstore.bench.process.ChildJvm;
 import kvstore.bench.store.Subjects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,8 +36,27 @@ final class SizesCommand implements Callable<Integer> {
             description = "How far the data grow, as a multiple of the cache. Default ${DEFAULT-VALUE}.")
     int mostTimes = 20;
 
-    @Mixin
-    StepOptions steps = new StepOptions(1, 300, "-Xmx512m"); // a heap smaller than the data
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "How long each workload is looked at, at each step. Default ${DEFAULT-VALUE}.")
+    long seconds = 1;
+
+    @Option(names = "--rounds", paramLabel = "R", description = "How often; medians are shown. Default 1.")
+    int rounds = 1;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "S",
+            description = "A step that takes more seconds than this is given up. Default ${DEFAULT-VALUE}.")
+    long limit = 300;
+
+    @Option(
+            names = "--java",
+            split = " ",
+            paramLabel = "ARGS",
+            description = "What each Java machine is started with. Default ${DEFAULT-VALUE}.")
+    List<String> jvmArguments = List.of("-Xmx512m"); // a heap smaller than the data
 
     /** Runs the sweep and returns exit status 1 if a step failed with a wrong result or a timeout. */
     @Override
@@ -42,13 +64,23 @@ final class SizesCommand implements Callable<Integer> {
         common.check(ReportDirectory.SIZES, null);
         CommonOptions.requireWithin("--cache", common.cache, 1, 1 << 20);
         CommonOptions.requireWithin("--most", mostTimes, 1, 100);
-        steps.check();
+        CommonOptions.requireWithin("--seconds", seconds, 1, 3600);
+        CommonOptions.requireWithin("--rounds", rounds, 1, 100);
+        CommonOptions.requireWithin("--limit", limit, 1, 86_400);
+        ChildJvm.requireStarting("--java", jvmArguments);
         long cacheBytes = common.cache * CommonOptions.MIB;
         GrowthSettings settings = GrowthSettings.beyondCache(
-                mostTimes, common.memtable * CommonOptions.MIB, cacheBytes, steps.seconds, common.seed);
-        List<Sweep> grown = List.of(Sweep.SIZES);
-        GrowthReport report =
-                steps.run(common, settings, common.providers(DEFAULT_STORES), grown, ReportDirectory.SIZES);
-        return report.gaps(Sweep.SIZES).isEmpty() ? 0 : 1;
+                mostTimes, common.memtable * CommonOptions.MIB, cacheBytes, seconds, common.seed);
+        GrowthReport report = new GrowthRunner(
+                        settings,
+                        common.providers(DEFAULT_STORES),
+                        rounds,
+                        jvmArguments,
+                        limit,
+                        common.directory(),
+                        common.progress())
+                .run(common.command());
+        common.finish(new GrowthPages(report, GrowthNotes.parse("")).markdown(), ReportDirectory.SIZES, report, null);
+        return report.gaps().isEmpty() ? 0 : 1;
     }
 }

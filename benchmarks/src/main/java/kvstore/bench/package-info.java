@@ -1,6 +1,6 @@
 /**
  * The commands of {@code kv bench} and {@code benchmarks/run}, with their options and report directory. The entry point
- * is {@link kvstore.bench.BenchCommand}. The benchmarks are in {@code sidebyside}, {@code growth} and {@code memory}.
+ * is {@link kvstore.bench.BenchCommand}. The benchmarks are in {@code sidebyside} and {@code growth}.
  * They share the packages {@code workload}, {@code process}, {@code report} and {@code plot} with {@code compare},
  * which implements {@code kv compare}.
  *

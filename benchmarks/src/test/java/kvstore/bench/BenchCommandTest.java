@@ -40,10 +40,10 @@ class BenchCommandTest {
         Path file = Files.writeString(directory.resolve("page"), "text");
 
         assertThat(mistake("--report", file.toString())).contains("--report names a directory", "is a file");
-        assertThat(mistake("growth", "--report", file.toString())).contains("--report names a directory");
+        assertThat(mistake("sizes", "--report", file.toString())).contains("--report names a directory");
         assertThat(mistake("sizes", "--report", file.resolve("below").toString()))
                 .contains("--report names a directory");
-        assertThat(mistake("memory", "--in", file.toString())).contains("--in names a directory");
+        assertThat(mistake("sizes", "--in", file.toString())).contains("--in names a directory");
     }
 
     @Test
@@ -113,28 +113,28 @@ class BenchCommandTest {
 
     @Test
     void corruptFileBesideTheReportFailsBeforeMeasuring() throws Exception {
-        Files.writeString(directory.resolve("memory.json"), "{}");
+        Files.writeString(directory.resolve("sizes.json"), "{}");
 
-        assertThat(mistake("--report", directory.toString())).contains("memory.json is not what a run", "it lacks");
+        assertThat(mistake("--report", directory.toString())).contains("sizes.json is not what a run", "it lacks");
     }
 
     @Test
     void invalidJvmArgumentsAreReportedWithTheJvmMessage() {
         assertThat(mistake("--java", "-Xfoo")).contains("--java: Java does not start", "-Xfoo");
-        assertThat(mistake("growth", "--java", "-XX:+Nonsense")).contains("--java: Java does not start", "Nonsense");
+        assertThat(mistake("sizes", "--java", "-XX:+Nonsense")).contains("--java: Java does not start", "Nonsense");
     }
 
     @Test
     void optionsBeforeASubcommandAreNotDropped() {
-        assertThat(mistake("--num", "5", "fillseq", "growth"))
-                .contains("'growth' is a command of its own, and what stands before it would do nothing");
+        assertThat(mistake("--num", "5", "fillseq", "sizes"))
+                .contains("'sizes' is a command of its own, and what stands before it would do nothing");
         assertThat(mistake("--quick", "render", directory.toString())).contains("'render' is a command of its own");
     }
 
     @Test
     void renderReportsMissingInput() throws Exception {
         assertThat(mistake("render", directory.resolve("none").toString())).contains("there is no directory");
-        assertThat(mistake("render", directory.toString())).contains("has none of growth.json, memory.json");
+        assertThat(mistake("render", directory.toString())).contains("has none of report.json, sizes.json");
 
         Files.writeString(directory.resolve("report.json"), "{");
         assertThat(mistake("render", directory.toString())).contains("report.json is not what a run");

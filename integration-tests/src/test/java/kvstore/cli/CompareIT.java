@@ -22,10 +22,10 @@ class CompareIT {
 
     @Test
     void progressNamesTheRunAndTheEngineAndIsGoneInTheEnd() throws Exception {
-        String shown = onTerminal("LC_ALL=C.UTF-8", COMPARE + "2");
+        String shown = onTerminal("LC_ALL=C.UTF-8", COMPARE + "40");
 
-        assertThat(shown).contains("run 1: map", "run 2: map");
-        assertThat(lastLines(shown)).contains("500 keys of 16 bytes", "correct").doesNotContain("run 2: map");
+        assertThat(shown).contains("warm-up: map").containsPattern("run \\d+: map");
+        assertThat(lastLines(shown)).contains("put 500 keys", "correct").doesNotContain(": map");
         assertThat(shown)
                 .as("the terminal is asked nothing, so what is typed meanwhile stays for the next command")
                 .doesNotContain("\u001b[c");
@@ -34,13 +34,15 @@ class CompareIT {
     @Test
     void plainProgressIsInAscii() throws Exception {
         assertThat(onTerminal("LC_ALL=C.UTF-8", "--plain " + COMPARE + "1"))
-                .contains("run 1: map")
+                .contains("warm-up: map")
                 .matches("(?s)\\p{ASCII}*");
     }
 
     @Test
     void terminalThatIsNotUtf8IsShownAsciiUnasked() throws Exception {
-        assertThat(onTerminal("LC_ALL=C", COMPARE + "1")).contains("run 1: map").matches("(?s)\\p{ASCII}*");
+        assertThat(onTerminal("LC_ALL=C", COMPARE + "1"))
+                .contains("warm-up: map")
+                .matches("(?s)\\p{ASCII}*");
     }
 
     @Test
@@ -48,8 +50,9 @@ class CompareIT {
         assumeTrue(PseudoTerminal.isThere());
         Path temporary = Files.createDirectory(directory.resolve("temporary"));
         KvProcess kv = new KvProcess(directory).variable("KV_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
-        try (PseudoTerminal terminal = PseudoTerminal.start(kv, "compare --engines map --num 1000000")) {
-            terminal.await("run 1: map");
+        try (PseudoTerminal terminal =
+                PseudoTerminal.start(kv, "compare --engines map --num 1000000 --value-size 100")) {
+            terminal.await("warm-up: map");
             assertThat(temporary).isNotEmptyDirectory();
 
             terminal.press("\u0003");
@@ -70,6 +73,6 @@ class CompareIT {
 
     /** Returns the output that remains after the progress line is erased: everything after the last carriage return. */
     private static String lastLines(String shown) {
-        return shown.substring(shown.lastIndexOf("500 keys of"));
+        return shown.substring(shown.lastIndexOf("Workload:"));
     }
 }

@@ -254,10 +254,7 @@ class OneShotIT {
                         "out.html");
 
         assertThat(ended.status()).as(ended.err()).isZero();
-        assertThat(ended.out())
-                .containsPattern("(?m)^ +map .* correct$")
-                .containsPattern("(?m)^ +lsm .* correct$")
-                .containsPattern("(?m)^ +leveled .* correct$");
+        assertThat(ended.out()).contains("ycsb-a, ", "Results of week1, week2 and week3 were correct");
         assertThat(directory.resolve("out.html")).content().contains("ycsb-a", "</html>");
         assertThat(temporary).isEmptyDirectory();
     }

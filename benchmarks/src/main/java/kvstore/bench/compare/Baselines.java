@@ -23,7 +23,9 @@ final class Baselines {
             if (pairs.stream()
                     .noneMatch(pair ->
                             pair.contender().equals(own) || pair.baseline().equals(own))) {
-                pairs.add(new Pair(all.get(Math.max(i, 1)), all.get(0)));
+                Entrant other = all.get(Math.max(i, 1));
+                boolean earlier = other.week() < all.getFirst().week();
+                pairs.add(earlier ? new Pair(all.getFirst(), other) : new Pair(other, all.getFirst()));
             }
         }
         return pairs;
@@ -31,17 +33,24 @@ final class Baselines {
 
     private static Stream<Entrant> relatives(Entrant own, List<Entrant> all) {
         Optional<Entrant> original = closest(all, other -> own.name().equals("my-" + other.name()))
-                .or(() -> closest(all, other -> other.plainName().equals(own.plainName()))
+                .or(() -> closest(
+                                all,
+                                other -> other.engine().equals(own.engine()) && other.isLearners() == own.isLearners())
                         .filter(other -> !other.equals(own)))
-                .or(() -> closest(all, other -> own.plainName().equals("my-" + other.plainName())));
+                .or(() -> closest(
+                        all,
+                        other -> own.isLearners()
+                                && !other.isLearners()
+                                && other.week() == own.week()
+                                && other.isSimple() == own.isSimple()));
         if (original.isPresent()) {
             return original.stream();
         }
         Optional<Entrant> weekBefore =
                 closest(all, other -> other.isSimple() == own.isSimple() && other.week() < own.week());
-        Optional<Entrant> tuned =
-                closest(all, other -> own.isSimple() && !other.isSimple() && other.week() == own.week());
-        return Stream.concat(weekBefore.stream(), tuned.stream());
+        Optional<Entrant> simple =
+                closest(all, other -> !own.isSimple() && other.isSimple() && other.week() == own.week());
+        return Stream.concat(weekBefore.stream(), simple.stream());
     }
 
     /** Prefers the latest week, then the project's own code, then unchanged settings, then the order given. */

@@ -1,38 +1,71 @@
 package kvstore.bench.compare;
 
+import static java.util.Objects.requireNonNull;
+
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import kvstore.bench.compare.ComparisonResult.Run;
 import kvstore.bench.process.ChildJvm;
+import kvstore.bench.process.ChildSession;
+import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
-import kvstore.bench.process.Measurements;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
 import kvstore.bench.report.Json;
 
 /**
- * Runs an engine comparison. To isolate them from each other, the contenders get new JVMs and a new
- * directory in every run. Their order rotates between runs.
+ * Runs an engine comparison. Each contender has its own JVM, which first warms up and counts. The contenders then take
+ * turns at short runs in a rotating order, so that a change of the machine's speed affects all of them.
  *
- * @param runs the number of runs
+ * @param runs the number of runs, if the time allows
+ * @param timeLimit after this time no further run begins, once there are enough for an interval
  * @param directory the parent directory of the stores
  * @param javaOptions the user's JVM options, of which the contenders get the {@linkplain #isTuningOption tuning options}
  */
 public record Comparison(
-        LoadSettings load, List<Contender> contenders, int runs, Path directory, List<String> javaOptions) {
+        LoadSettings load,
+        List<Contender> contenders,
+        int runs,
+        Duration timeLimit,
+        Path directory,
+        List<String> javaOptions) {
     static final String TMPDIR_FLAG = "-Djava.io.tmpdir=";
 
     /** Progress listener. */
     @FunctionalInterface
     public interface Listener {
         /**
-         * Called before a contender is measured.
+         * Called before a contender's turn.
          *
-         * @param turn the zero-based index of this measurement across all runs
+         * @param run the number of the run, from 1, or 0 for the warm-up
+         * @param turn the zero-based index of this turn across all runs
          */
         void measuring(String contender, int run, int turn);
+    }
+
+    /** @param wrong the number of wrong results in the warm-up */
+    record Preparation(List<Counts> counts, long wrong) {}
+
+    /** Measures one contender. */
+    interface Measurer extends Closeable {
+        /** Warms up, and counts at each size. A remote store has no counts. */
+        Preparation prepare() throws IOException;
+
+        /** Times all workloads on new stores. */
+        Run run(int number) throws IOException;
+    }
+
+    @FunctionalInterface
+    interface Starter {
+        Measurer start(Contender contender, Path own) throws IOException;
     }
 
     public Comparison {
@@ -48,30 +81,66 @@ public record Comparison(
         return option.matches("-X(?!log|run).*|-[ed]a(:.*)?");
     }
 
-    /** Returns the total number of measurements: contenders times runs. */
+    /** Returns the highest number of turns, including those of the warm-up. */
     public int turns() {
-        return contenders.size() * runs;
+        return contenders.size() * (1 + runs);
     }
 
     /**
-     * Measures all contenders. If a contender fails, it has no results for that run and the reason is recorded.
+     * Measures all contenders. If a contender fails, the reason is recorded, and it takes no further turns.
      *
      * @param command the command line as typed
      */
     public ComparisonResult run(String command, Listener listener) throws IOException {
+        // A killed process leaves its unpacked native libraries behind. The stores' disk may not allow executables.
+        try (ScratchDirectory libraries =
+                ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "compare")) {
+            libraries.mark();
+            return run(
+                    command,
+                    listener,
+                    (contender, own) -> contender.isFoundByName()
+                            ? new Child(new ChildSession(child(contender, own, libraries.path())), own)
+                            : new MeasuredProcess(
+                                    contender, load, own, System::nanoTime)); // a remote store has its own process
+        }
+    }
+
+    ComparisonResult run(String command, Listener listener, Starter starter) throws IOException {
         MachineInfo machine = MachineInfo.look(directory);
-        List<ComparisonResult.Run> done = new ArrayList<>();
-        List<String> failures = new ArrayList<>();
-        int turns = 0;
-        for (int run = 0; run < runs; run++) {
-            int round = run;
-            for (Contender contender : StoreRound.order(contenders, run)) {
-                listener.measuring(contender.name(), run, turns++);
-                StoreRound turn = StoreRound.take(
-                        directory, contender.engine().name(), (own, _) -> done.add(measure(contender, round, own)));
-                if (turn.failed()) {
-                    failures.add(contender.name() + " in run " + (run + 1) + ": " + withAdvice(turn.failure()));
+        ExternalCpuLoad others = ExternalCpuLoad.since();
+        Map<Contender, Measurer> measurers = new LinkedHashMap<>();
+        List<Counts> counts = new ArrayList<>();
+        Map<String, Long> wrongInWarmUp = new TreeMap<>();
+        List<Run> done = new ArrayList<>();
+        Map<Contender, String> failures = new LinkedHashMap<>();
+        long began = System.nanoTime();
+        int run = 0;
+        try {
+            for (Contender contender : contenders) {
+                Path own = Files.createDirectory(directory.resolve("contender-" + measurers.size()));
+                measurers.put(contender, starter.start(contender, own));
+            }
+            for (int turn = 0; run <= runs && (run <= ReliabilityWarnings.ENOUGH_RUNS || hasTime(began)); run++) {
+                for (Contender contender : StoreRound.order(contenders, run)) {
+                    listener.measuring(contender.name(), run, turn++);
+                    Measurer measurer = requireNonNull(measurers.get(contender));
+                    try {
+                        if (run == 0) {
+                            Preparation prepared = measurer.prepare();
+                            counts.addAll(prepared.counts());
+                            wrongInWarmUp.put(contender.name(), prepared.wrong());
+                        } else if (!failures.containsKey(contender)) {
+                            done.add(measurer.run(run - 1));
+                        }
+                    } catch (IOException e) {
+                        failures.put(contender, failure(contender, run, String.valueOf(e.getMessage())));
+                    }
                 }
+            }
+        } finally {
+            for (Measurer measurer : measurers.values()) {
+                measurer.close();
             }
         }
         return new ComparisonResult(
@@ -79,50 +148,29 @@ public record Comparison(
                 load,
                 machine,
                 contenders.stream().map(ComparisonResult.Entrant::of).toList(),
-                runs,
+                run - 1,
                 done,
-                failures);
+                List.copyOf(failures.values()),
+                counts,
+                wrongInWarmUp,
+                others.share()); // only now, when the children have exited, does their CPU time count as this process's
     }
 
-    private static String withAdvice(String failure) {
-        return failure.equals(ChildJvm.OUT_OF_MEMORY)
-                ? failure + "; lower --num, or raise the heap, as in KV_JAVA_OPTS=-Xmx4g"
-                : failure;
+    private boolean hasTime(long beganNanos) {
+        return Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(timeLimit) < 0;
     }
 
-    private ComparisonResult.Run measure(Contender contender, int run, Path own) throws IOException {
-        if (contender.isFoundByName()) {
-            // A halted process leaves its unpacked native libraries behind. The stores' disk may not allow executables.
-            try (ScratchDirectory libraries =
-                    ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "compare")) {
-                libraries.mark();
-                child("measure", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);
-                child("recover", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);
-            }
-        } else { // a remote store already runs in its own process
-            MeasuredProcess.measure(contender, load, own).close();
-            MeasuredProcess.recover(contender, load, own);
-        }
-        List<ComparisonResult.Run> smaller = new ArrayList<>();
-        for (int size : load.smallerSizes()) {
-            smaller.add(results(contender, run, MeasuredProcess.directoryOf(size, load, own), List.of()));
-        }
-        return results(contender, run, own, smaller);
+    private static String failure(Contender contender, int run, String reason) {
+        return contender.name()
+                + (run == 0 ? " in the warm-up: " : " in run " + run + ": ")
+                + reason
+                + (reason.equals(ChildJvm.OUT_OF_MEMORY)
+                        ? "; lower --num, or raise the heap, as in KV_JAVA_OPTS=-Xmx4g"
+                        : "");
     }
 
-    private static ComparisonResult.Run results(
-            Contender contender, int run, Path own, List<ComparisonResult.Run> smaller) throws IOException {
-        ProcessResults found = read(own.resolve(MeasuredProcess.FOUND), ProcessResults.class);
-        return new ComparisonResult.Run(
-                contender.name(),
-                run,
-                found,
-                read(own.resolve(MeasuredProcess.RECOVERED), RecoveryResult.class),
-                smaller);
-    }
-
-    private ChildJvm child(String step, Contender contender, Path own, Path libraries) {
-        List<String> arguments = new ArrayList<>(List.of(step, own.toString()));
+    private ChildJvm child(Contender contender, Path own, Path libraries) {
+        List<String> arguments = new ArrayList<>(List.of(own.toString()));
         List<String> ofLoad = load.toArguments();
         arguments.add(Integer.toString(ofLoad.size()));
         arguments.addAll(ofLoad);
@@ -134,14 +182,30 @@ public record Comparison(
         if (launcher == null) {
             return new ChildJvm(flags, MeasuredProcess.class, arguments);
         }
-        arguments.add(0, MeasuredProcess.class.getName());
+        arguments.addFirst(MeasuredProcess.class.getName());
         return new ChildJvm(flags, launcher, arguments);
     }
 
-    private static <T> T read(Path file, Class<T> type) throws IOException {
-        if (!Files.exists(file)) {
-            throw new IOException("its process left no figures");
+    /** The parent's side of a {@link MeasuredProcess}. */
+    private record Child(ChildSession session, Path own) implements Measurer {
+        @Override
+        public Preparation prepare() throws IOException {
+            return request(MeasuredProcess.PREPARE, Preparation.class);
         }
-        return Json.read(Files.readString(file), type);
+
+        @Override
+        public Run run(int number) throws IOException {
+            return request(Integer.toString(number), Run.class);
+        }
+
+        private <T> T request(String request, Class<T> reply) throws IOException {
+            session.request(request);
+            return Json.read(Files.readString(own.resolve(MeasuredProcess.REPLY)), reply);
+        }
+
+        @Override
+        public void close() {
+            session.close();
+        }
     }
 }

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import kvstore.bench.plot.BarTable;
 import kvstore.bench.plot.Column;
+import kvstore.bench.report.Estimate;
 import kvstore.bench.report.HtmlPage;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Page;
-import kvstore.bench.report.Sample;
 import kvstore.bench.report.Table;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +19,14 @@ public final class ComparisonPage {
     private static final String TITLE = "Engines compared";
 
     private static final String METHOD = """
-            In each run, each engine had its own JVM and directory, and the order of the engines rotated. A short warm-up came first, and
-            each workload began after background work had finished. All engines received the same keys and values in the same order.
-            Operations ran in groups of 64; preparing them and checking their results was not timed.
-
-            Throughput is the median of the runs, and ± is half their range. Percentiles cover all operations of all runs. Observations and
+            Each engine had its own JVM. After a warm-up, the engines took turns in a rotating order, with a new store for each run. Each
+            workload began after background work had finished. All engines received the same keys and values in the same order. Counts come
+            from a separate, untimed run. Operations ran in groups of up to 64; preparing them and checking their results was not timed.
+            Throughput is the median of the runs, and ± is its uncertainty. Percentiles cover all operations of all runs. Observations and
             plots over time are from the run with the median throughput.
-
-            Heap B/op is the allocation per operation by the workload's threads. With several sizes, read-only workloads ran for a fixed time,
-            the recovery time comes from a warm JVM, and all results except the trends are those of the largest size.
-            At the end, the process exited without closing the store; another process measured the recovery and checked every key.
+            Heap B/op is the allocation per operation by the workload's threads. Read-only workloads ran for a fixed time. With several sizes,
+            all results except the trends are those of the largest size.
+            At the end of each run, a copy of the open store's files was recovered, as after a kill, and every key was checked.
             """;
 
     private final ComparisonResult outcome;
@@ -136,11 +134,9 @@ public final class ComparisonPage {
         List<String> columns = new ArrayList<>(List.of(ReportLabels.unit(metric), "±", "heap B/op"));
         latencies(outcome.names().get(0), metric).keySet().forEach(percentile -> columns.add(percentile + " µs"));
         page.table(table(columns, name -> {
-            Sample rate = outcome.rate(name, metric);
-            List<String> row = new ArrayList<>(List.of(
-                    ReportLabels.whole(rate.median().orElse(Double.NaN)),
-                    ReportLabels.spread(rate),
-                    ReportLabels.whole(outcome.allocated(name, metric))));
+            Estimate rate = Estimate.of(outcome.rate(name, metric));
+            List<String> row = new ArrayList<>(
+                    List.of(rate.digits(), rate.interval(), ReportLabels.whole(outcome.allocated(name, metric))));
             latencies(name, metric).values().forEach(micros -> row.add(ReportLabels.tenths(micros)));
             return row;
         }));

@@ -1,6 +1,7 @@
 package kvstore.bench.compare;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,10 @@ import org.HdrHistogram.Histogram;
  *
  * @param command the command line as typed
  * @param done the successful runs of all contenders
- * @param failures one line per failed run
+ * @param failures one line per failed contender
+ * @param counts for each local contender and size
+ * @param wrongInWarmUp the number of wrong results, by contender
+ * @param otherLoad the fraction of all processors that other programs used meanwhile; 0 if it is unknown
  */
 public record ComparisonResult(
         String command,
@@ -25,11 +29,14 @@ public record ComparisonResult(
         List<Entrant> contenders,
         int runs,
         List<Run> done,
-        List<String> failures) {
+        List<String> failures,
+        List<Counts> counts,
+        Map<String, Long> wrongInWarmUp,
+        double otherLoad) {
     /**
      * A contender and its settings.
      *
-     * @param name a label such as {@code my-simple-lsm} or {@code leveled:filter=0}
+     * @param name a label such as {@code my-week2} or {@code leveled:filter=0}
      * @param remote whether the store runs in a server, which ignores these settings
      */
     record Entrant(
@@ -63,12 +70,16 @@ public record ComparisonResult(
             return name.split(":", -1)[0];
         }
 
+        boolean isOwnDesign() {
+            return !remote && engine.startsWith("own-");
+        }
+
         boolean isLearners() {
-            return !remote && name.startsWith("my-");
+            return isOwnDesign() || (!remote && name.startsWith("my-"));
         }
 
         boolean isSimple() {
-            return !remote && name.startsWith(isLearners() ? "my-simple-" : "simple-");
+            return isOwnDesign() || (!remote && engine.startsWith("simple-"));
         }
 
         /** Returns the most tables that a get may search, or NaN if the statistics do not report it. */
@@ -110,7 +121,27 @@ public record ComparisonResult(
 
     /** Whether every contender returned only correct results. */
     public boolean correct() {
-        return done.stream().allMatch(run -> run.wrong() == 0);
+        return contenders.stream().allMatch(entrant -> wrong(entrant.name()).isEmpty());
+    }
+
+    /** Returns a contender's numbers of wrong results, by the place where they occurred. */
+    Map<String, Long> wrong(String name) {
+        Map<String, Long> wrong = new LinkedHashMap<>();
+        for (Run run : runsOf(name)) {
+            for (int size = 0; size <= run.smaller().size(); size++) {
+                run.at(size).found().phases().forEach(phase -> wrong.merge(phase.figure(), phase.wrong(), Long::sum));
+                wrong.merge(
+                        "the store recovered after a kill",
+                        run.at(size).recovered().wrong(),
+                        Long::sum);
+            }
+        }
+        wrong.put("the warm-up", wrongInWarmUp.getOrDefault(name, 0L));
+        counts.stream()
+                .filter(counted -> counted.contender().equals(name))
+                .forEach(counted -> wrong.merge("the warm-up", counted.wrong(), Long::sum));
+        wrong.values().removeIf(count -> count == 0);
+        return wrong;
     }
 
     /** Returns the names of the contenders that have results, in the order given. */

@@ -1,15 +1,17 @@
 package kvstore.bench.compare;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import kvstore.bench.report.Sample;
+import kvstore.bench.report.Estimate;
 
 /** Renders a comparison for an 80-column terminal. */
 public final class ComparisonText {
     static final int COLUMNS = 80;
+    private static final int CAUSE_COLUMN = 49;
     private static final int SHORTEST_NAME = 10;
-    private static final int[] OTHER_COLUMNS = {8, 9, 10, 8};
+    private static final int[] OTHER_COLUMNS = {7, 8, 9, 8};
     private static final int[] COST_COLUMNS = {7, 6, 7, 7, 9, 7};
 
     private final ComparisonResult outcome;
@@ -27,28 +29,33 @@ public final class ComparisonText {
     }
 
     /**
-     * Renders the settings, tables and verdicts.
+     * Renders the settings, a table for each size, and the gains and costs. For the default comparison, this is one screen.
      *
      * @param spelling transliterates symbols such as ± for the terminal; the layout allows for longer replacements
      */
-    public static String of(ComparisonResult outcome, UnaryOperator<String> spelling) {
+    public static String summary(ComparisonResult outcome, UnaryOperator<String> spelling) {
         ComparisonText text = new ComparisonText(outcome, spelling);
-        ReportSettings.of(outcome).forEach(text::paragraph);
-        text.line("");
+        List<String> settings = ReportSettings.of(outcome);
+        text.paragraph(settings.getFirst());
+        text.paragraph(String.join("; ", settings.subList(1, settings.size())));
+        if (outcome.correct() && !outcome.done().isEmpty()) {
+            text.tables();
+            text.line("");
+            TradeOff.of(outcome).forEach(text::findings);
+            text.paragraph(
+                    "Results of " + ReportLabels.list(outcome.names()) + " were correct. More: --details, --report");
+        }
+        outcome.contenders().forEach(entrant -> text.wrongResults(entrant.name()));
+        return text.text.toString();
+    }
+
+    /** Renders the rates, percentiles and verdicts of the largest size. They precede the summary. */
+    public static String details(ComparisonResult outcome, UnaryOperator<String> spelling) {
+        ComparisonText text = new ComparisonText(outcome, spelling);
         if (!outcome.done().isEmpty()) {
             text.speed();
             text.space();
             text.verdicts();
-        }
-        return text.text.toString();
-    }
-
-    /** Renders the {@link TrendSummary}, which ends the output. */
-    public static String summary(ComparisonResult outcome, UnaryOperator<String> spelling) {
-        ComparisonText text = new ComparisonText(outcome, spelling);
-        if (!outcome.done().isEmpty()) {
-            text.line("");
-            TrendSummary.of(outcome).forEach(text::line);
         }
         return text.text.toString();
     }
@@ -61,23 +68,60 @@ public final class ComparisonText {
         return warnings.text.toString();
     }
 
+    private void tables() {
+        List<Integer> sizes = outcome.load().sizes();
+        for (int size = 0; size < sizes.size(); size++) {
+            if (sizes.size() > 1) {
+                line("");
+                line("With " + ReportLabels.sizes(List.of(sizes.get(size))) + ":");
+            }
+            new SummaryTable(outcome, size, spelling).lines().forEach(this::line);
+        }
+    }
+
+    private void findings(TradeOff tradeOff) {
+        paragraph(tradeOff.title() + (tradeOff.findings().isEmpty() ? ": no clear gain or cost" : ":"));
+        for (TradeOff.Finding finding : tradeOff.findings()) {
+            String claim = pad(
+                    " " + finding.kind() + " " + pad(finding.topic().toString(), 9) + finding.evidence(),
+                    CAUSE_COLUMN - 1);
+            String cause = " " + finding.cause();
+            if (claim.length() + cause.length() > COLUMNS) {
+                line(claim);
+                claim = pad("", COLUMNS - cause.length());
+            }
+            line(claim + cause);
+        }
+    }
+
+    private void wrongResults(String name) {
+        List<String> places = outcome.wrong(name).entrySet().stream()
+                .map(place -> ReportLabels.whole(place.getValue().doubleValue()) + " in " + place.getKey())
+                .toList();
+        if (!places.isEmpty()) {
+            paragraph("No summary, because " + name + " had WRONG results (missing, outdated or extra entries): "
+                    + ReportLabels.list(places) + ".");
+        }
+    }
+
     private void speed() {
-        row("", "ops/s", "±", "p50 µs", "p99 µs", "p99.9 µs", "heap B");
+        row("", "ops/s", "", "p50 µs", "p99 µs", "p99.9 µs", "heap B");
         for (String metric : outcome.metrics()) {
             line(figure(metric));
             for (String name : outcome.names()) {
-                Sample rate = outcome.rate(name, metric);
+                Estimate rate = Estimate.of(outcome.rate(name, metric));
                 Map<String, Double> micros = WorkloadResult.percentiles(outcome.nanos(name, metric));
                 row(
                         "  " + name,
-                        ReportLabels.whole(rate.median().orElse(Double.NaN)),
-                        ReportLabels.spread(rate),
+                        rate.digits(),
+                        rate.interval(),
                         micros(micros, "p50"),
                         micros(micros, "p99"),
                         micros(micros, "p99.9"),
                         ReportLabels.whole(outcome.allocated(name, metric)));
             }
         }
+        paragraph("Heap B is the number of bytes that one operation allocates.");
         line("");
     }
 
@@ -93,8 +137,8 @@ public final class ComparisonText {
         line(pad("", nameColumns) + "      amplification    disk recovery   heap results");
         line(pad("", nameColumns) + "  write  read  space     MB       ms     MB");
         for (String name : outcome.names()) {
-            long wrong = outcome.runsOf(name).stream()
-                    .mapToLong(ComparisonResult.Run::wrong)
+            long wrong = outcome.wrong(name).values().stream()
+                    .mapToLong(Long::longValue)
                     .sum();
             StringBuilder row = new StringBuilder(pad("  " + name, nameColumns));
             StoreMetric[] metrics = StoreMetric.values();
@@ -119,12 +163,13 @@ public final class ComparisonText {
         if (!metric.isEmpty()) {
             line("");
             paragraph(Verdict.LEGEND);
+            line("");
         }
     }
 
     private void row(String name, String rate, String spread, String... others) {
         StringBuilder row = new StringBuilder(pad(name, nameColumns));
-        row.append(cell(rate, 10)).append(cell(spread, 6));
+        row.append(cell(rate, 10)).append(cell(spread, 11));
         for (int i = 0; i < others.length; i++) {
             row.append(cell(others[i], OTHER_COLUMNS[i]));
         }

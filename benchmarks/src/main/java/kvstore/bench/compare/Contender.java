@@ -28,6 +28,10 @@ public record Contender(
         this(name, engine, options, System.getProperty("java.class.path"), null);
     }
 
+    Contender withOptions(StoreOptions other) {
+        return new Contender(name, engine, other, classPath, launcher);
+    }
+
     /** Returns whether a child process can create the engine from the name of its class. */
     boolean isFoundByName() {
         return Stream.of(engine.getClass().getConstructors())

@@ -2,26 +2,22 @@ package kvstore.bench.compare;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Warnings about conditions that make a comparison's results unreliable. */
 final class ReliabilityWarnings {
-    private static final int ENOUGH_RUNS = 3;
-    private static final double LARGE_SPREAD = 0.15;
-    private static final double SHORTEST_SECONDS = 0.05;
+    static final int ENOUGH_RUNS = 3;
+
+    private static final double BUSY = 0.25;
+    private static final double SHORTEST_SECONDS = 0.002;
 
     private ReliabilityWarnings() {}
 
     /** Returns one line per warning, each with a suggested action. */
     static List<String> of(ComparisonResult outcome) {
         List<String> warnings = new ArrayList<>();
-        if (outcome.machine().busy()) {
-            warnings.add(String.format(
-                    Locale.ROOT,
-                    "something else was running: the load average was %.1f on %s before the first run. Wait until the"
-                            + " machine is quiet.",
-                    outcome.machine().load(),
-                    ReportLabels.counted(outcome.machine().cores(), "core", "cores")));
+        if (outcome.otherLoad() > BUSY) {
+            warnings.add("other programs used " + ReportLabels.percent(outcome.otherLoad())
+                    + " of the processors, which distorts the times. Wait until the machine is quiet.");
         }
         outcome.machine().ramDiskWarning().ifPresent(warnings::add);
         java(outcome, warnings);
@@ -29,7 +25,6 @@ final class ReliabilityWarnings {
             warnings.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
                     + " too few to estimate how much the results vary: use --runs 3 or more.");
         }
-        spread(outcome, warnings);
         length(outcome, warnings);
         return warnings;
     }
@@ -48,39 +43,16 @@ final class ReliabilityWarnings {
                                 + argument + " (KV_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
     }
 
-    private static void spread(ComparisonResult outcome, List<String> warnings) {
-        double largest = 0;
-        String worst = "";
-        int others = -1;
-        for (String metric : outcome.metrics()) {
-            for (String name : outcome.names()) {
-                double spread = outcome.rate(name, metric).spread().orElse(0);
-                others += spread > LARGE_SPREAD ? 1 : 0;
-                if (spread > largest) {
-                    largest = spread;
-                    worst = metric + " by " + name;
-                }
-            }
-        }
-        if (largest > LARGE_SPREAD) {
-            warnings.add("the runs differ by ±" + ReportLabels.percent(largest) + " in " + worst
-                    + (others == 0
-                            ? ""
-                            : ", and widely in " + ReportLabels.counted(others, "other result", "other results"))
-                    + ". A quieter machine, more runs or more keys would help.");
-        }
-    }
-
     private static void length(ComparisonResult outcome, List<String> warnings) {
         List<String> brief = outcome.metrics().stream()
-                .filter(metric -> !outcome.load().isTimeBound(ReportLabels.workload(metric)))
+                .filter(metric -> !ReportLabels.workload(metric).isReadOnly())
                 .filter(metric -> outcome.names().stream()
                         .flatMap(name -> outcome.phases(name, metric).stream())
                         .anyMatch(phase -> phase.operations() / phase.perSecond() < SHORTEST_SECONDS))
                 .toList();
         if (!brief.isEmpty()) {
-            warnings.add(ReportLabels.list(brief)
-                    + " took less than a twentieth of a second, too short to measure reliably: raise --num.");
+            warnings.add(
+                    ReportLabels.list(brief) + " took less than 2 ms, too short to measure reliably: raise --num.");
         }
     }
 }

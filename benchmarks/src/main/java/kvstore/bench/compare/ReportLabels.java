@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-import kvstore.bench.report.Sample;
 import kvstore.bench.workload.Workload;
 
 /** Labels and number formats shared by all comparison reports. */
@@ -56,11 +55,6 @@ final class ReportLabels {
 
     static String unit(String metric) {
         return workload(metric) == Workload.READSEQ ? "entries/s" : "ops/s";
-    }
-
-    /** Formats the spread of the runs. A single run has none. */
-    static String spread(Sample sample) {
-        return sample.size() < 2 ? "" : percent(sample.spread().orElse(0));
     }
 
     static String whole(double number) {

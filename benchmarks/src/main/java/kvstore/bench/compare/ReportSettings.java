@@ -6,26 +6,27 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kvstore.bench.compare.ComparisonResult.Entrant;
-import kvstore.bench.workload.Keys;
+import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
 
 /** Describes the settings of a comparison. Every report begins with them. */
 final class ReportSettings {
     private ReportSettings() {}
 
-    /** Returns one line per topic. Settings that no contender uses are omitted. */
+    /** Returns the workload, and then one phrase per topic. Settings that no contender uses are omitted. */
     static List<String> of(ComparisonResult outcome) {
-        List<String> lines = new ArrayList<>(List.of(load(outcome.load(), outcome.runs())));
-        if (outcome.load().hasSeveralSizes()) {
-            lines.add("trends also use stores of "
-                    + ReportLabels.sizes(outcome.load().smallerSizes()));
+        LoadSettings load = outcome.load();
+        List<String> lines =
+                new ArrayList<>(List.of(workload(load), ReportLabels.counted(load.threads(), "thread", "threads")));
+        if (load.keys() != KeyChoice.USUAL) {
+            lines.add(load.keys().name().toLowerCase(Locale.ROOT) + " keys");
         }
         List<Entrant> local = outcome.contenders().stream()
                 .filter(entrant -> !entrant.remote())
                 .toList();
         if (!local.isEmpty()) {
             lines.add(durability(local, outcome.load()));
-            lines.add("file system " + outcome.machine().fileSystem() + javaOptions(outcome, local.get(0)));
+            lines.add(outcome.machine().fileSystem() + javaOptions(outcome, local.get(0)));
         }
         List<Entrant> flushing =
                 local.stream().filter(entrant -> entrant.week() >= 2).toList();
@@ -44,6 +45,7 @@ final class ReportSettings {
             lines.add(ReportLabels.list(
                             tuned.stream().map(Entrant::plainName).distinct().toList()) + ": "
                     + String.join(", ", tables));
+            lines.add("values " + load.compressiblePercent() + " % compressible");
         }
         outcome.contenders().stream()
                 .filter(Entrant::remote)
@@ -51,17 +53,24 @@ final class ReportSettings {
         return lines;
     }
 
-    private static String load(LoadSettings load, int runs) {
+    private static String workload(LoadSettings load) {
+        List<String> verbs = load.workloads().stream()
+                .filter(workload -> workload.compareTo(Workload.FILLRANDOM) > 0)
+                .map(workload -> switch (workload) {
+                    case READRANDOM, READHOT, READMISSING -> "get";
+                    case READSEQ -> "scan";
+                    case SEEKRANDOM -> "seek";
+                    case DELETERANDOM -> "delete";
+                    default -> workload.id();
+                })
+                .distinct()
+                .toList();
         return String.format(
                 Locale.ROOT,
-                "%,d keys of %d bytes, values of %,d%s, %s%s; %s",
-                load.entries(),
-                Keys.BYTES,
+                "Workload: put %s with %,d-byte values%s",
+                ReportLabels.sizes(load.sizes()),
                 load.valueBytes(),
-                load.compressiblePercent() == 0 ? "" : " (" + load.compressiblePercent() + " % compressible)",
-                ReportLabels.counted(load.threads(), "thread", "threads"),
-                load.keys() == KeyChoice.USUAL ? "" : ", " + load.keys().name().toLowerCase(Locale.ROOT) + " keys",
-                ReportLabels.counted(runs, "run", "runs"));
+                verbs.isEmpty() ? "" : ", then " + ReportLabels.list(verbs));
     }
 
     private static String javaOptions(ComparisonResult outcome, Entrant entrant) {

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import kvstore.bench.compare.ComparisonResult.Entrant;
 import kvstore.bench.compare.ComparisonResult.Run;
+import kvstore.bench.compare.TrendMetric.Count;
+import kvstore.bench.compare.TrendMetric.Local;
 import kvstore.bench.report.Sample;
 
 /** The costs of a store after its last workload. Lower is better for all of them. */
@@ -39,21 +41,17 @@ enum StoreMetric {
     Sample sample(ComparisonResult outcome, String name) {
         Entrant entrant = outcome.entrant(name);
         return switch (this) {
-            case WRITE_AMPLIFICATION -> TrendMetric.WRITTEN.atLargest(outcome, name);
+            case WRITE_AMPLIFICATION -> Count.WRITTEN.atLargest(outcome, name);
             case READ_AMPLIFICATION -> ofRuns(outcome, name, found -> entrant.readAmplification(found.stats()));
-            case SPACE_AMPLIFICATION -> TrendMetric.SPACE.atLargest(outcome, name);
+            case SPACE_AMPLIFICATION -> Count.SPACE.atLargest(outcome, name);
             case DISK -> entrant.remote() ? Sample.of() : ofRuns(outcome, name, found -> found.usedDiskBytes() / 1e6);
-            case RECOVERY -> TrendMetric.RECOVERY.atLargest(outcome, name);
-            case LIVE_HEAP -> TrendMetric.HEAP.atLargest(outcome, name);
+            case RECOVERY -> Local.RECOVERY.atLargest(outcome, name);
+            case LIVE_HEAP -> Local.HEAP.atLargest(outcome, name);
         };
     }
 
     private static Sample ofRuns(ComparisonResult outcome, String name, ToDoubleFunction<ProcessResults> value) {
-        return Sample.of(outcome.runsOf(name).stream()
-                .map(Run::found)
-                .mapToDouble(value)
-                .filter(Double::isFinite)
-                .toArray());
+        return Sample.ofMeasured(outcome.runsOf(name).stream().map(Run::found).mapToDouble(value));
     }
 
     /** Returns the median of the runs, or NaN if the metric was not measured. */

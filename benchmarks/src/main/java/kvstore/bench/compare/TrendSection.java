@@ -3,9 +3,14 @@ package kvstore.bench.compare;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kvstore.bench.compare.TrendMetric.Count;
+import kvstore.bench.compare.TrendMetric.Local;
 import kvstore.bench.plot.Legend;
 import kvstore.bench.plot.LogLogPlot;
 import kvstore.bench.plot.Series;
+import kvstore.bench.report.Estimate;
 import kvstore.bench.report.HtmlPage;
 import kvstore.bench.report.Page;
 import kvstore.bench.report.Table;
@@ -16,12 +21,19 @@ record TrendSection(ComparisonResult outcome) {
         page.heading("Gains and costs");
         for (TradeOff tradeOff : TradeOff.of(outcome)) {
             page.paragraph("**" + tradeOff.title() + "**");
-            page.list(List.of(
-                    "Gains: " + String.join(", ", TradeOff.phrases(tradeOff.gains(), true)),
-                    "Costs: " + String.join(", ", TradeOff.phrases(tradeOff.costs(), true))));
+            page.list(tradeOff.findings().stream()
+                    .map(finding -> "%s: %s, %s; %s"
+                            .formatted(finding.kind(), finding.topic(), finding.evidence(), finding.cause()))
+                    .toList());
         }
         page.paragraph(TradeOff.LEGEND + " Lower is better in every row.");
-        List<TrendMetric> metrics = TrendMetric.measuredIn(outcome);
+        List<TrendMetric> metrics = Stream.of(
+                        TrendMetric.counts(),
+                        List.<TrendMetric>of(Count.TABLES_PER_GET, Local.LOG),
+                        TrendMetric.measurements(outcome))
+                .flatMap(List::stream)
+                .filter(metric -> metric.isPresentIn(outcome))
+                .toList();
         Table table = new Table("at " + ReportLabels.sizes(outcome.load().sizes()), outcome.names());
         metrics.forEach(metric -> table.row(
                 metric.title(),
@@ -37,7 +49,11 @@ record TrendSection(ComparisonResult outcome) {
     }
 
     private String cell(TrendMetric metric, String name) {
-        return metric.trend(outcome, name).stream().map(ReportLabels::brief).collect(Collectors.joining(" → "));
+        return IntStream.range(0, outcome.load().sizes().size())
+                .mapToObj(size -> metric.estimate(outcome, name, size)
+                        .map(Estimate::toString)
+                        .orElse("–"))
+                .collect(Collectors.joining(" → "));
     }
 
     private LogLogPlot plot(TrendMetric metric) {

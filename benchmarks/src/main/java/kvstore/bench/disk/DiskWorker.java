@@ -15,11 +15,10 @@ import kvstore.bench.store.SubjectProvider.Settings;
 import kvstore.bench.workload.IdleWait;
 import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.MixedLoops;
-import kvstore.bench.workload.OperationTimer;
 import kvstore.bench.workload.Plan;
 import kvstore.bench.workload.TailLatency;
 import kvstore.bench.workload.Workload;
-import kvstore.bench.workload.WorkloadLoops;
+import kvstore.bench.workload.WorkloadRunner;
 
 /** The child process that measures one store. Each result is named after its row in the report. */
 public final class DiskWorker {
@@ -117,12 +116,12 @@ public final class DiskWorker {
     }
 
     private void smallValues(Subject store) throws Exception {
-        MixedLoops mixed = new MixedLoops(store, plan, keys);
-        add(mixed.fill());
+        add(new MixedLoops(store, plan, keys).fill());
         IDLE.await(directory());
         IdleWait.ofDisk();
         gets(store, "");
         scans(store);
+        WorkloadRunner mixed = WorkloadRunner.of(store, plan.withThreads(1), keys);
         List<Measurements> rounds = new ArrayList<>();
         while (rounds.size() < ROUNDS) {
             rounds.add(ycsb(mixed));
@@ -139,11 +138,11 @@ public final class DiskWorker {
         return medians;
     }
 
-    private static Measurements ycsb(MixedLoops mixed) throws Exception {
+    private static Measurements ycsb(WorkloadRunner mixed) throws Exception {
         Measurements round = Measurements.empty();
         for (Workload workload : Workload.values()) {
             if (workload.isOfYcsb()) {
-                round.add(workload.id() + ", operations/s", mixed.ycsb(workload).perSecond());
+                round.add(workload.id() + ", operations/s", mixed.run(workload).perSecond());
             }
         }
         return round;
@@ -155,7 +154,7 @@ public final class DiskWorker {
     }
 
     private void fillInOrder(Subject store) throws Exception {
-        new WorkloadLoops(plan, keys).fill(store, 1, Keys::inOrder, WorkloadLoops.NO_LIMIT);
+        WorkloadRunner.of(store, plan.withThreads(1), keys).run(Workload.FILLSEQ);
         IDLE.await(directory());
         IdleWait.ofDisk();
     }
@@ -184,7 +183,7 @@ public final class DiskWorker {
     private void gets(Subject store, String prefix) throws Exception {
         read(store, Workload.READRANDOM, MANY_THREADS, 1); // warms up the JIT compiler and the caches
         long before = ioBytes(READ);
-        OperationTimer.Outcome gets = read(store, Workload.READRANDOM, 1, 100);
+        WorkloadRunner.Outcome gets = read(store, Workload.READRANDOM, 1, 100);
         measured.add(prefix + "gets/s", gets.perSecond());
         measured.add(prefix + "KB read from disk per get", (ioBytes(READ) - before) / 1e3 / gets.operations());
         measured.add(
@@ -203,21 +202,21 @@ public final class DiskWorker {
     }
 
     /** Gets from a thousandth of the keys. The usual hundredth lies in more blocks than fit in memory. */
-    private OperationTimer.Outcome readHot(Subject store, int threads, long seed) throws Exception {
+    private WorkloadRunner.Outcome readHot(Subject store, int threads, long seed) throws Exception {
         Plan tenth = planOf(plan.count() / 10, plan.valueBytes(), threads, seed);
-        return new WorkloadLoops(tenth, keys).read(Workload.READHOT, store, Long.MAX_VALUE);
+        return WorkloadRunner.of(store, tenth, keys).run(Workload.READHOT);
     }
 
     /** @param seed differs between calls, so that a workload does not find its keys cached by the previous one */
-    private OperationTimer.Outcome read(Subject store, Workload workload, int threads, long seed) throws Exception {
+    private WorkloadRunner.Outcome read(Subject store, Workload workload, int threads, long seed) throws Exception {
         Plan own = planOf(plan.count(), plan.valueBytes(), threads, seed);
-        return new WorkloadLoops(own, new Keys(plan.count(), seed)).read(workload, store, Long.MAX_VALUE);
+        return WorkloadRunner.of(store, own, new Keys(plan.count(), seed)).run(workload);
     }
 
     private void queue(Subject store) throws Exception {
         MixedLoops mixed = new MixedLoops(store, plan, keys);
-        measured.add("queue, cycles/s at first", mixed.queue().perSecond());
-        measured.add("queue, cycles/s later", mixed.queue().perSecond());
+        measured.add("queue, cycles/s at first", mixed.queue());
+        measured.add("queue, cycles/s later", mixed.queue());
     }
 
     private void largeValues(Subject store) throws Exception {

@@ -13,11 +13,9 @@ import java.util.OptionalDouble;
 record GrowthColumn(String figure, String beginning, double factor) {
     /** Returns the column that accompanies a plot's throughput table. */
     static GrowthColumn beside(GrowthPlot figure) {
-        if (figure.sweep() == Sweep.SIZES && !figure.name().equals("fillrandom")) {
-            return new GrowthColumn(figure.name() + ".hits", "blocks from the cache, %, ", 100);
-        }
-        boolean counted = figure.sweep() == Sweep.SIZES || figure.name().equals("readrandom");
-        return new GrowthColumn(counted ? "tables" : "", "tables of ", 1);
+        return figure.name().equals("fillrandom")
+                ? new GrowthColumn("tables", "tables of ", 1)
+                : new GrowthColumn(figure.name() + ".hits", "blocks from the cache, %, ", 100);
     }
 
     String title(String store) {

@@ -15,15 +15,17 @@ import kvstore.bench.report.Table;
 import kvstore.bench.store.StoreInfo;
 import kvstore.bench.store.Subjects;
 
-/** Renders the results of {@code GrowthCommand} as Markdown with linked plots, or as HTML with inline plots. */
+/** Renders the results of {@code SizesCommand} as Markdown with linked plots, or as HTML with inline plots. */
 public record GrowthPages(GrowthReport report, GrowthNotes notes) {
+    private static final String TITLE = "How speed falls with the size of the data";
+
     public String markdown() {
-        Page page = new MarkdownPage(title());
+        Page page = new MarkdownPage(TITLE);
         return write(page, figure -> page.paragraph("![" + figure.title() + "](" + figure.file() + ")"));
     }
 
     public String html() {
-        HtmlPage page = new HtmlPage(title());
+        HtmlPage page = new HtmlPage(TITLE);
         return write(page, figure -> page.html("<figure>\n" + plot(figure).inline() + "</figure>\n"));
     }
 
@@ -36,7 +38,7 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
         for (GrowthPlot figure : report.figures()) {
             page.heading(capitalised(figure.title()));
             showPlot.accept(figure);
-            page.paragraph(capitalised(figure.unit()) + "; " + figure.sweep().constant(report.settings()) + ".");
+            page.paragraph(capitalised(figure.unit()) + "; " + Sweep.constant(report.settings()) + ".");
             page.paragraph(notes.of(figure));
             page.table(table(figure));
             page.list(gaps(figure));
@@ -45,30 +47,24 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
     }
 
     public LogLogPlot plot(GrowthPlot figure) {
-        List<Long> steps = figure.sweep().steps(report.settings());
+        List<Long> steps = Sweep.steps(report.settings());
         List<Series> series = new ArrayList<>();
         for (StoreInfo store : report.stores()) {
             series.add(new Series(
                     store.name(),
                     Subjects.isOwn(store.name()),
                     steps.stream()
-                            .map(step -> shown(figure, step, store.name()))
+                            .map(step -> report.median(step, store.name(), figure.name()))
                             .toList()));
         }
         return new LogLogPlot(
                 figure.title(),
-                figure.sweep().axis(),
+                Sweep.AXIS,
                 figure.unit(),
                 steps.stream().map(Long::doubleValue).toList(),
                 GrowthPlot::step,
                 GrowthPlot::rate,
                 series);
-    }
-
-    private String title() {
-        return report.sweeps().equals(List.of(Sweep.SIZES))
-                ? "How speed falls with the size of the data"
-                : "How cost grows";
     }
 
     /** Returns a sentence for each store that was checked by a full scan, with the largest size checked. */
@@ -89,17 +85,12 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
                 Locale.ROOT,
                 "A process for each store and step, `%s`, which warms up first; memtable %d MiB, cache %d MiB; each step is"
                         + " looked at for %d s, except that a store is filled however long it takes, and a small one several"
-                        + " times; %s. Only fillsync forces its writes to the disk. Both axes are logarithmic.",
+                        + " times; %s. Writes do not wait for an fsync. Both axes are logarithmic.",
                 String.join(" ", report.jvmArguments()),
                 report.settings().memtableBytes() >> 20,
                 report.settings().cacheBytes() >> 20,
                 report.settings().seconds(),
                 report.rounds() == 1 ? "one round" : "medians of " + report.rounds() + " rounds");
-    }
-
-    private OptionalDouble shown(GrowthPlot figure, long step, String store) {
-        OptionalDouble rate = report.median(figure.sweep(), step, store, figure.name());
-        return rate.isEmpty() ? rate : OptionalDouble.of(figure.shown(rate.getAsDouble(), step));
     }
 
     private Table table(GrowthPlot figure) {
@@ -111,33 +102,29 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
                 .filter(store -> report.most(store, more.figure()).orElse(0) > 0)
                 .toList();
         ours.forEach(store -> columns.add(more.title(store)));
-        Table table = new Table(figure.sweep().axis().toLowerCase(Locale.ROOT), columns);
-        for (long step : figure.sweep().steps(report.settings())) {
+        Table table = new Table(Sweep.AXIS.toLowerCase(Locale.ROOT), columns);
+        for (long step : Sweep.steps(report.settings())) {
             List<String> cells = new ArrayList<>();
             for (StoreInfo store : report.stores()) {
-                OptionalDouble value = shown(figure, step, store.name());
-                cells.add(value.isEmpty() ? "–" : number(figure, value));
+                OptionalDouble value = report.median(step, store.name(), figure.name());
+                cells.add(value.isEmpty() ? "–" : Numbers.rate(value));
             }
             for (String store : ours) {
-                cells.add(more.cell(report.median(figure.sweep(), step, store, more.figure())));
+                cells.add(more.cell(report.median(step, store, more.figure())));
             }
             table.row(String.format(Locale.ROOT, "%,d", step), cells);
         }
         return table;
     }
 
-    private static String number(GrowthPlot figure, OptionalDouble value) {
-        return figure.sweep() == Sweep.VALUES ? Numbers.plain(value) : Numbers.rate(value);
-    }
-
     private List<String> gaps(GrowthPlot figure) {
-        return report.gaps(figure.sweep()).stream()
+        return report.gaps().stream()
                 .filter(gap -> !gap.figures().containsKey(figure.name()))
                 .map(gap -> String.format(
                         Locale.ROOT,
                         "%s, %s %,d: %s",
                         gap.store(),
-                        figure.sweep().axis().toLowerCase(Locale.ROOT),
+                        Sweep.AXIS.toLowerCase(Locale.ROOT),
                         gap.step(),
                         gap.failure()))
                 .distinct()

@@ -1,38 +1,24 @@
 package kvstore.bench.growth;
 
 import java.util.Locale;
-import kvstore.bench.workload.Keys;
 
-/** One plot: a workload's throughput over the steps of a sweep. */
-public record GrowthPlot(Sweep sweep, String name) {
-    /** Returns the ID used in notes files, such as {@code entries-fillrandom}. */
+/** One plot: a workload's throughput over the steps. */
+public record GrowthPlot(String name) {
+    /** Returns the ID used in notes files, such as {@code sizes-fillrandom}. */
     String id() {
-        return sweep.id() + "-" + name;
+        return "sizes-" + name;
     }
 
     public String file() {
-        return (sweep == Sweep.SIZES ? "" : "growth-") + id() + ".svg";
+        return id() + ".svg";
     }
 
     String title() {
-        return switch (sweep) {
-            case ENTRIES -> name + ", more and more entries";
-            case VALUES -> name + ", larger and larger values";
-            case THREADS -> name + ", more and more threads";
-            case SIZES -> name + ", more and more data";
-        };
+        return name + ", more and more data";
     }
 
     String unit() {
-        if (sweep == Sweep.VALUES) {
-            return "MB of keys and values a second";
-        }
         return name.equals("readseq") ? "entries a second" : "operations a second";
-    }
-
-    /** Converts a throughput for display: to MB/s in the value size sweep, where operation rates are not comparable. */
-    double shown(double perSecond, long step) {
-        return sweep == Sweep.VALUES ? perSecond * (Keys.BYTES + step) / 1e6 : perSecond;
     }
 
     /** Formats a tick label of the x axis. */

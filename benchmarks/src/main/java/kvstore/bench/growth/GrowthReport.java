@@ -9,7 +9,7 @@ import kvstore.bench.report.Sample;
 import kvstore.bench.store.StoreInfo;
 
 /**
- * The complete results of {@code GrowthCommand}.
+ * The complete results of {@code SizesCommand}.
  *
  * @param command the command line as typed
  * @param sweeps the sweeps that were run
@@ -25,14 +25,12 @@ public record GrowthReport(
         List<GrowthPoint> points) {
     /** The plots, in order. */
     public List<GrowthPlot> figures() {
-        return sweeps.stream()
-                .flatMap(sweep -> sweep.metrics().stream().map(name -> new GrowthPlot(sweep, name)))
-                .toList();
+        return Sweep.METRICS.stream().map(GrowthPlot::new).toList();
     }
 
     /** Returns a metric's median over the rounds, without unit conversion. */
-    public OptionalDouble median(Sweep sweep, long step, String store, String metric) {
-        Stream<GrowthPoint> rounds = points.stream().filter(point -> point.sweep() == sweep && point.step() == step);
+    public OptionalDouble median(long step, String store, String metric) {
+        Stream<GrowthPoint> rounds = points.stream().filter(point -> point.step() == step);
         return Sample.of(values(rounds, store, metric).toArray()).median();
     }
 
@@ -47,10 +45,8 @@ public record GrowthReport(
                 .mapToDouble(point -> point.figures().get(metric));
     }
 
-    /** Returns the failed points of a sweep. */
-    public List<GrowthPoint> gaps(Sweep sweep) {
-        return points.stream()
-                .filter(point -> point.sweep() == sweep && !point.failure().isEmpty())
-                .toList();
+    /** Returns the failed points. */
+    public List<GrowthPoint> gaps() {
+        return points.stream().filter(point -> !point.failure().isEmpty()).toList();
     }
 }

@@ -16,7 +16,7 @@ import kvstore.bench.store.SubjectProvider;
 import kvstore.bench.workload.Plan;
 
 /**
- * Runs sweeps, with a separate process for each store and step.
+ * Runs the sweep, with a separate process for each store and step.
  *
  * @param limit the timeout of a step, in seconds
  * @param directory the parent directory of the stores
@@ -31,51 +31,48 @@ public record GrowthRunner(
         Consumer<String> progress) {
 
     /**
-     * Runs the sweeps. The stores alternate at each step, so that temporary load on the machine affects them equally.
+     * Runs the sweep. The stores alternate at each step, so that temporary load on the machine affects them equally.
      */
-    public GrowthReport run(String command, List<Sweep> grown) throws IOException {
+    public GrowthReport run(String command) throws IOException {
         MachineInfo machine = MachineInfo.look(directory);
         List<GrowthPoint> points = new ArrayList<>();
         int steps = 0;
         for (int round = 0; round < rounds; round++) {
-            for (Sweep sweep : grown) {
-                for (long step : sweep.steps(settings)) {
-                    for (SubjectProvider provider : StoreRound.order(providers, steps++)) {
-                        GrowthPoint point = measure(sweep, step, provider);
-                        points.add(point);
-                        progress.accept(describe(point));
-                    }
+            for (long step : Sweep.steps(settings)) {
+                for (SubjectProvider provider : StoreRound.order(providers, steps++)) {
+                    GrowthPoint point = measure(step, provider);
+                    points.add(point);
+                    progress.accept(describe(point));
                 }
             }
         }
         List<StoreInfo> stores = providers.stream()
                 .map(provider -> StoreInfo.of(provider, Compression.NONE))
                 .toList();
-        return new GrowthReport(command, machine, settings, jvmArguments, rounds, stores, grown, points);
+        return new GrowthReport(command, machine, settings, jvmArguments, rounds, stores, List.of(Sweep.SIZES), points);
     }
 
-    private GrowthPoint measure(Sweep sweep, long step, SubjectProvider provider) {
+    private GrowthPoint measure(long step, SubjectProvider provider) {
         List<String> java = new ArrayList<>(jvmArguments);
         java.add(ChildJob.EXIT_WITHOUT_MEMORY);
-        Plan plan = sweep.plan(step, settings);
+        Plan plan = Sweep.plan(step, settings);
         StoreRound turn = StoreRound.take(
                 directory,
                 provider.name(),
-                (own, into) ->
-                        new ChildJob(sweep.id(), provider, plan, own).run(GrowthWorker.class, java, into, limit));
-        return new GrowthPoint(sweep, step, provider.name(), turn.measured().metrics(), turn.failure());
+                (own, into) -> new ChildJob("sizes", provider, plan, own).run(GrowthWorker.class, java, into, limit));
+        return new GrowthPoint(
+                Sweep.SIZES, step, provider.name(), turn.measured().metrics(), turn.failure());
     }
 
     private static String describe(GrowthPoint point) {
-        String rates = point.sweep().metrics().stream()
+        String rates = Sweep.METRICS.stream()
                 .filter(point.figures()::containsKey)
                 .map(name -> String.format(
                         Locale.ROOT, "%s %,.0f/s", name, point.figures().get(name)))
                 .collect(Collectors.joining(", "));
         return String.format(
                 Locale.ROOT,
-                "%s %,d, %s: %s",
-                point.sweep().id(),
+                "sizes %,d, %s: %s",
                 point.step(),
                 point.store(),
                 point.failure().isEmpty() ? rates : point.failure());

@@ -1,11 +1,11 @@
 package kvstore.bench.growth;
 
 /**
- * The range of the sweeps and the duration of each step.
+ * The range of the sweep and the duration of each step.
  *
  * @param mostEntries the maximum number of keys in a store
- * @param dataBytes the total size of keys and values in the value size sweep, and its maximum in the store size sweep
- * @param seconds the duration of the read and fsync workloads, and of repeatedly filling a small store
+ * @param dataBytes the maximum total size of keys and values
+ * @param seconds the duration of the read workloads, and of repeatedly filling a small store
  */
 public record GrowthSettings(
         long mostEntries, long dataBytes, long memtableBytes, long cacheBytes, long seconds, long seed) {

@@ -15,6 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A child JVM that measures one store. Results are parsed from its output; the remaining output is used to diagnose a
@@ -56,7 +57,7 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
     }
 
     private void start(Measurements into, long maxSeconds, boolean kill) throws IOException {
-        Running running = AtExit.make(() -> Running.start(builder()), started -> started.whenStopped);
+        Running running = launch();
         Process process = running.process;
         AtomicBoolean late = new AtomicBoolean();
         CompletableFuture.delayedExecutor(maxSeconds, TimeUnit.SECONDS).execute(() -> {
@@ -84,16 +85,19 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
                 throw new IOException("not done after " + maxSeconds + " s");
             }
             if (status != 0 || kill) {
-                said.addAll(running.errors());
-                throw new IOException(reason(status, said));
+                throw running.failure(said);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
-            running.end();
-            AtExit.forget(running.whenStopped);
+            running.close();
         }
+    }
+
+    /** Starts the child, which is killed at the latest when this process shuts down. */
+    Running launch() throws IOException {
+        return AtExit.make(() -> Running.start(builder()), started -> started.whenStopped);
     }
 
     /**
@@ -183,8 +187,8 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
      * A running child. Its stderr is drained concurrently so that it never blocks, and kept in memory because the disk
      * may be full.
      */
-    private static final class Running {
-        private final Process process;
+    static final class Running {
+        final Process process;
         private final FutureTask<List<String>> errors;
         private final Runnable whenStopped = this::end;
 
@@ -201,16 +205,27 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
             return running;
         }
 
-        /** Waits for stderr to close and returns its first lines. */
-        List<String> errors() throws IOException, InterruptedException {
+        /** Waits for the child to exit, and returns the reason that its output gives. */
+        IOException failure(List<String> output) {
             try {
-                return errors.get();
+                int status = process.waitFor();
+                return new IOException(reason(
+                        status,
+                        Stream.concat(output.stream(), errors.get().stream()).toList()));
             } catch (ExecutionException e) {
-                throw new IOException("cannot read what a process says", e.getCause());
+                return new IOException("cannot read what a process says", e.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return new IOException("interrupted", e);
             }
         }
 
-        void end() {
+        void close() {
+            end();
+            AtExit.forget(whenStopped);
+        }
+
+        private void end() {
             process.destroyForcibly();
             try {
                 process.waitFor(10, TimeUnit.SECONDS); // it must stop writing before its directory is deleted

@@ -74,13 +74,18 @@ public final class ExternalCpuLoad {
         work.require();
     }
 
+    /** Returns the fraction of all processors that other programs have used since measuring started. */
+    public double share() throws IOException {
+        return now().othersSince(begin);
+    }
+
     /**
      * Checks the CPU use of other programs since measuring started.
      *
      * @throws IOException if other programs used too much CPU time
      */
     public void require() throws IOException {
-        double share = now().othersSince(begin);
+        double share = share();
         if (share > MAX) {
             throw new IOException(String.format(
                     Locale.ROOT,

@@ -2,7 +2,7 @@ package kvstore.bench.process;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import kvstore.bench.workload.OperationTimer;
+import kvstore.bench.workload.WorkloadRunner;
 
 /**
  * The metrics of one store in one round, by name, such as {@code fillseq}, {@code fillseq.p999} or {@code diskBytes}. A
@@ -24,11 +24,11 @@ public record Measurements(Map<String, Double> metrics) {
         other.metrics.forEach(metrics::putIfAbsent);
     }
 
-    public void add(String name, OperationTimer.Outcome outcome) {
+    public void add(String name, WorkloadRunner.Outcome outcome) {
         add(name, outcome.perSecond());
-        add(name + ".p50", outcome.p50Micros());
-        add(name + ".p99", outcome.p99Micros());
-        add(name + ".p999", outcome.p999Micros());
+        add(name + ".p50", outcome.micros(50));
+        add(name + ".p99", outcome.micros(99));
+        add(name + ".p999", outcome.micros(99.9));
         add(name + ".allocated", outcome.allocated());
     }
 

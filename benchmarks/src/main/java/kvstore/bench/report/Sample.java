@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /** The values of one metric over all rounds. Reports show the median, with the range as a measure of uncertainty. */
 public final class Sample {
@@ -22,6 +23,11 @@ public final class Sample {
     /** Creates a sample by extracting a metric from each round. */
     public static <T> Sample of(Collection<T> rounds, ToDoubleFunction<T> metric) {
         return of(rounds.stream().mapToDouble(metric).toArray());
+    }
+
+    /** Creates a sample without the negative and NaN values, which stand for "not measured". */
+    public static Sample ofMeasured(DoubleStream values) {
+        return of(values.filter(value -> Double.isFinite(value) && value >= 0).toArray());
     }
 
     /** Returns a metric's median over the rounds, or NaN if there are none. */
@@ -50,6 +56,24 @@ public final class Sample {
     /** Returns the largest value, or NaN if there is none. */
     public double max() {
         return sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1];
+    }
+
+    /**
+     * Returns the distance from the median to the farther end of its distribution-free confidence interval. That omits as
+     * many extreme values as leave a confidence of 90 %. Below five values even their whole range has less.
+     */
+    public double error() {
+        int count = sorted.length;
+        int omitted = 0;
+        double probability = Math.pow(0.5, count);
+        double tail = probability;
+        for (int below = 1; below < count / 2; below++) { // the number of values below the true median is binomial
+            probability *= (count - below + 1.0) / below;
+            tail += probability;
+            omitted = tail <= 0.05 ? below : omitted;
+        }
+        double median = median().orElseThrow();
+        return Math.max(median - sorted[omitted], sorted[count - 1 - omitted] - median);
     }
 
     /** Returns half the difference between maximum and minimum, or 0 for a single value. */

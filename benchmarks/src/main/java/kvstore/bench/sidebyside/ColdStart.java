@@ -8,7 +8,8 @@ import kvstore.bench.store.Subject;
 import kvstore.bench.workload.IdleWait;
 import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.Plan;
-import kvstore.bench.workload.WorkloadLoops;
+import kvstore.bench.workload.Workload;
+import kvstore.bench.workload.WorkloadRunner;
 
 /**
  * Cold start benchmark, representative of short-lived programs. A new process opens a filled store and reads from it
@@ -41,7 +42,7 @@ public final class ColdStart {
 
     void fill() throws Exception {
         try (Subject subject = open()) {
-            new WorkloadLoops(plan, keys).fill(subject, 1, keys::shuffled, WorkloadLoops.NO_LIMIT);
+            WorkloadRunner.of(subject, plan.withThreads(1), keys).run(Workload.FILLRANDOM);
             IdleWait.after(plan.payloadBytes()).await(job.directory());
         }
         IdleWait.ofDisk();

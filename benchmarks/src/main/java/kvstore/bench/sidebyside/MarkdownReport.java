@@ -28,14 +28,13 @@ public final class MarkdownReport {
     /**
      * Renders the page.
      *
-     * @param memory the section on memory use and pauses; may be empty
      * @param notes commentary on the results; may be empty
      */
-    public static String of(Results results, String memory, String notes) {
-        return new MarkdownReport(results).page(memory, notes);
+    public static String of(Results results, String notes) {
+        return new MarkdownReport(results).page(notes);
     }
 
-    private String page(String memory, String notes) {
+    private String page(String notes) {
         page.paragraph("Made by `" + results.command() + "`. " + SettingsText.of(results));
         page.paragraph("Machine: " + results.machine().describe() + "."
                 + results.machine().warning());
@@ -53,7 +52,6 @@ public final class MarkdownReport {
         section("A new process", columns.coldStart());
         section("Bytes of Java's heap allocated for one operation", medians(Metric.rates(), ".allocated"));
         space();
-        page.paragraph(memory);
         columns.describeStores(page);
         if (!notes.isBlank()) {
             page.heading("Notes");

@@ -83,10 +83,7 @@ public record Runner(
             Path killed = Files.createDirectories(own.resolve("killed"));
             Plan filled = part.withCount(entriesBeforeKill());
             new ChildJob("crash", provider, filled, killed).killAtFirstWord(Worker.class, jvmArguments, into);
-            if (provider.survivesKill()) {
-                new ChildJob("recover", provider, filled, killed)
-                        .run(Worker.class, jvmArguments, into, ChildJvm.NO_LIMIT);
-            }
+            new ChildJob("recover", provider, filled, killed).run(Worker.class, jvmArguments, into, ChildJvm.NO_LIMIT);
         }
         if (part.workloads().contains(Workload.READCOLD)) {
             Path closed = Files.createDirectories(own.resolve("closed"));

@@ -13,11 +13,12 @@ import kvstore.bench.store.SubjectProvider;
 import kvstore.bench.workload.CorrectnessCheck;
 import kvstore.bench.workload.IdleWait;
 import kvstore.bench.workload.Keys;
-import kvstore.bench.workload.OperationTimer;
 import kvstore.bench.workload.Plan;
 import kvstore.bench.workload.Values;
 import kvstore.bench.workload.Workload;
-import kvstore.bench.workload.WorkloadLoops;
+import kvstore.bench.workload.WorkloadRunner;
+import kvstore.bench.workload.WorkloadRunner.Limit;
+import kvstore.bench.workload.WorkloadRunner.Outcome;
 import kvstore.io.FileTree;
 
 /** The child process for one store in one round. It runs the workloads and prints the results. */
@@ -32,8 +33,6 @@ public final class Worker {
     private final Plan plan;
     private final Path directory;
     private final Keys keys;
-    private final Keys otherOrder;
-    private final WorkloadLoops traffic;
     private final Measurements measured = Measurements.empty();
 
     private Worker(SubjectProvider provider, Plan plan, Path directory) {
@@ -41,8 +40,6 @@ public final class Worker {
         this.plan = plan;
         this.directory = directory;
         this.keys = new Keys(plan.count(), plan.seed());
-        this.otherOrder = new Keys(plan.count(), plan.seed() + 1);
-        this.traffic = new WorkloadLoops(plan, keys);
     }
 
     /** Entry point of the child process. The job's step is {@code run}, {@code crash} or {@code recover}. */
@@ -73,11 +70,11 @@ public final class Worker {
         }
     }
 
-    /** @param maxReads the maximum number of operations per read workload; the time limit may end it sooner */
+    /** @param maxReads the maximum number of operations of a read workload; the time limit may end it sooner */
     private void runAll(long maxReads) throws Exception {
         if (plan.workloads().contains(Workload.FILLSEQ)) {
             try (Subject subject = provider.open(fresh(directory, "fillseq"), plan.settings(false))) {
-                measured.add("fillseq", traffic.fill(subject, plan.threads(), Keys::inOrder, WorkloadLoops.NO_LIMIT));
+                measured.add("fillseq", runner(subject, Workload.FILLSEQ).run(Workload.FILLSEQ));
             }
         }
         if (plan.workloads().stream().anyMatch(Workload::needsFilledStore)) {
@@ -89,7 +86,7 @@ public final class Worker {
                 try (Subject subject = provider.open(fresh(directory, workload.id()), plan.settings(true))) {
                     measured.add(
                             workload.id(),
-                            traffic.fill(subject, workload.syncThreads(), keys::shuffled, plan.mostSeconds()));
+                            runner(subject, workload).run(workload, Limit.of(plan.count(), plan.mostSeconds())));
                 }
             }
         }
@@ -98,8 +95,8 @@ public final class Worker {
     private void runOnFilledStore(long maxReads) throws Exception {
         Path store = fresh(directory, "fillrandom");
         try (Subject subject = provider.open(store, plan.settings(false))) {
-            OperationTimer.Outcome filled =
-                    traffic.fill(subject, plan.threads(), keys::shuffled, WorkloadLoops.NO_LIMIT);
+            Outcome filled = runner(subject, Workload.FILLRANDOM).run(Workload.FILLRANDOM);
+            Limit reads = Limit.of(maxReads, plan.mostSeconds());
             IdleWait.after(plan.payloadBytes()).await(store);
             for (Workload workload : plan.workloads()) {
                 switch (workload) {
@@ -108,21 +105,20 @@ public final class Worker {
                         measured.add("diskBytes", (double) subject.bytesOnDisk(store));
                     }
                     case READRANDOM, READHOT, READMISSING, READSEQ, SEEKRANDOM ->
-                        measured.add(workload.id(), traffic.read(workload, subject, maxReads));
+                        measured.add(workload.id(), runner(subject, workload).run(workload, reads));
                     case OVERWRITE -> {
-                        measured.add(
-                                "overwrite",
-                                traffic.fill(subject, plan.threads(), otherOrder::shuffled, WorkloadLoops.NO_LIMIT));
+                        measured.add("overwrite", runner(subject, workload).run(workload));
                         IdleWait.after(plan.payloadBytes()).await(store);
                         measured.add(Metric.OVERWRITTEN.name(), (double) subject.bytesOnDisk(store));
                     }
                     case READWHILEWRITING -> {
-                        List<OperationTimer> clocks = traffic.readWhileWriting(subject, otherOrder);
-                        measured.add("readwhilewriting.writer", clocks.get(0).outcome());
-                        measured.add("readwhilewriting.reader", clocks.get(1).outcome());
+                        List<Outcome> parts = runner(subject, workload).runParts(workload, reads);
+                        measured.add("readwhilewriting.writer", parts.getLast());
+                        measured.add("readwhilewriting.reader", parts.getFirst());
                         IdleWait.after(plan.payloadBytes()).await(store);
                     }
-                    case DELETERANDOM -> measured.add("deleterandom", traffic.delete(subject, otherOrder));
+                    case DELETERANDOM ->
+                        measured.add("deleterandom", runner(subject, workload).run(workload));
                     default -> {
                         // The other workloads each run on a separate store.
                     }
@@ -131,11 +127,19 @@ public final class Worker {
         }
     }
 
+    private WorkloadRunner runner(Subject subject, Workload workload) {
+        int threads = switch (workload) {
+            case FILLSEQ, FILLRANDOM, OVERWRITE, READRANDOM, READHOT -> plan.threads();
+            default -> Math.max(1, workload.syncThreads());
+        };
+        return WorkloadRunner.of(subject, plan.withThreads(threads), keys);
+    }
+
     /** Fills three quarters of a memtable, notifies the parent, and waits to be killed. */
     private void fillAndWaitForDeath() throws Exception {
         Subject subject = provider.open(directory, plan.settings(false));
         byte[] key = new byte[Keys.BYTES];
-        Values values = plan.values(plan.seed());
+        Values values = plan.values();
         for (long i = 0; i < plan.count(); i++) {
             keys.shuffled(i, key);
             subject.put(key, values.get(i));

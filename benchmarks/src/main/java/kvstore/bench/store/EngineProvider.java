@@ -37,7 +37,7 @@ record EngineProvider(StorageEngine engine) implements SubjectProvider {
         return new EngineSubject(engine.open(directory, settings.storeOptions()));
     }
 
-    private record EngineSubject(KeyValueStore store) implements Subject {
+    record EngineSubject(KeyValueStore store) implements Subject {
         @Override
         public void put(byte[] key, byte[] value) throws IOException {
             store.put(key, value);

@@ -4,11 +4,17 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import kvstore.KeyValueStore;
 import kvstore.io.FileTree;
 import org.jspecify.annotations.Nullable;
 
 /** An open store under benchmark. Implementations must be thread-safe. */
 public interface Subject extends Closeable {
+    /** Adapts a store of this project. */
+    static Subject of(KeyValueStore store) {
+        return new EngineProvider.EngineSubject(store);
+    }
+
     void put(byte[] key, byte[] value) throws IOException;
 
     void delete(byte[] key) throws IOException;

@@ -21,11 +21,6 @@ public interface SubjectProvider {
         return "";
     }
 
-    /** Whether writes survive a process kill. */
-    default boolean survivesKill() {
-        return true;
-    }
-
     /** Whether the store supports this compression. If not, it runs uncompressed and the report notes that. */
     default boolean canCompress(Compression compression) {
         return compression == Compression.NONE;

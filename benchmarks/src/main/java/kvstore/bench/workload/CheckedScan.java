@@ -16,7 +16,7 @@ public final class CheckedScan {
 
     private CheckedScan(Plan plan, Keys keys) {
         this.keys = keys;
-        this.values = plan.values(plan.seed());
+        this.values = plan.values();
     }
 
     /**

@@ -69,17 +69,26 @@ public record Plan(
         return count * (Keys.BYTES + valueBytes);
     }
 
+    /** Returns how many of {@code total} entries or operations belong to a thread. They are assigned round-robin. */
+    long shareOf(long total, int thread) {
+        return total / threads + (thread < total % threads ? 1 : 0);
+    }
+
     public SubjectProvider.Settings settings(boolean sync) {
         return new SubjectProvider.Settings(sync, memtableBytes, cacheBytes, compression);
     }
 
     /** Returns a copy with only the matching workloads. */
     public Plan only(Predicate<Workload> wanted) {
-        return with(workloads.stream().filter(wanted).toList(), count, memtableBytes, mostSeconds);
+        return with(workloads.stream().filter(wanted).toList(), count, threads, memtableBytes, mostSeconds);
     }
 
     public Plan withCount(long other) {
-        return with(workloads, other, memtableBytes, mostSeconds);
+        return with(workloads, other, threads, memtableBytes, mostSeconds);
+    }
+
+    public Plan withThreads(int other) {
+        return with(workloads, count, other, memtableBytes, mostSeconds);
     }
 
     /**
@@ -89,15 +98,15 @@ public record Plan(
     public Plan warmUp(long maxEntries) {
         Plan small = withCount(Math.min(count, maxEntries));
         long memtable = Math.max(LEAST_MEMTABLE_BYTES, small.payloadBytes() / WARM_UP_MEMTABLES);
-        return with(workloads, small.count, Math.min(memtableBytes, memtable), 1);
+        return with(workloads, small.count, threads, Math.min(memtableBytes, memtable), 1);
     }
 
-    private Plan with(List<Workload> run, long entries, long memtable, long seconds) {
+    private Plan with(List<Workload> run, long entries, int threadCount, long memtable, long seconds) {
         return new Plan(
                 run,
                 entries,
                 valueBytes,
-                threads,
+                threadCount,
                 memtable,
                 cacheBytes,
                 seconds,
@@ -138,13 +147,9 @@ public record Plan(
                                 compressiblePercent));
     }
 
-    /**
-     * Returns the value generator for one thread.
-     *
-     * @param otherSeed a per-thread seed, so that threads write different values
-     */
-    public Values values(long otherSeed) {
-        return new Values(valueBytes, otherSeed, compressiblePercent);
+    /** Returns a generator of the values. */
+    public Values values() {
+        return new Values(valueBytes, seed, compressiblePercent);
     }
 
     /**

@@ -58,6 +58,16 @@ public enum Workload {
         return compareTo(FILLRANDOM) >= 0 && compareTo(DELETERANDOM) <= 0;
     }
 
+    /** Whether the workload writes or deletes each key once. */
+    public boolean visitsEveryKey() {
+        return compareTo(FILLRANDOM) <= 0 || this == OVERWRITE || this == DELETERANDOM || isSync();
+    }
+
+    /** Whether the workload only reads. */
+    public boolean isReadOnly() {
+        return (compareTo(READRANDOM) >= 0 && compareTo(SEEKRANDOM) <= 0) || this == YCSB_C;
+    }
+
     /** Whether this is a YCSB workload; these mix reads and writes. */
     public boolean isOfYcsb() {
         return compareTo(YCSB_A) >= 0 && compareTo(YCSB_E) <= 0;

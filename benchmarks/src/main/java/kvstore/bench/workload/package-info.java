@@ -1,7 +1,6 @@
 /**
  * The {@link kvstore.bench.workload.Workload} definitions and their key and value generators. {@link
- * kvstore.bench.workload.WorkloadLoops} contains the timed loops of {@code kv bench}, in which each thread has its own
- * clock.
+ * kvstore.bench.workload.WorkloadRunner} runs and times them, for {@code kv compare} and {@code kv bench}.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

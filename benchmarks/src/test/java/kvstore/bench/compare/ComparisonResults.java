@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kvstore.bench.process.MachineInfo;
+import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
 import org.HdrHistogram.Histogram;
 
@@ -14,10 +15,13 @@ final class ComparisonResults {
     static final String LONGEST_NAME = "leveled:compaction=tiered";
 
     private final List<ComparisonResult.Run> runs = new ArrayList<>();
+    private final List<Counts> counts = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
     private final Map<String, Long> after = new HashMap<>();
     private Workload workload = Workload.FILLRANDOM;
     private double load = 0.1;
+    private double otherLoad;
+    private double filesPerSeek;
     private boolean assertions;
     private long wrong;
     private double collectorMillis;
@@ -34,6 +38,17 @@ final class ComparisonResults {
 
     ComparisonResults load(double other) {
         load = other;
+        return this;
+    }
+
+    ComparisonResults otherLoad(double share) {
+        otherLoad = share;
+        return this;
+    }
+
+    /** Sets a count of the following contenders. */
+    ComparisonResults filesPerSeek(double files) {
+        filesPerSeek = files;
         return this;
     }
 
@@ -80,7 +95,16 @@ final class ComparisonResults {
         int week = remote ? 4 : name.contains("map") ? 1 : name.contains("leveled") ? 3 : 2;
         long memtable = name.contains(":memtable=1MB") ? 1 << 20 : 4 << 20;
         return new ComparisonResult.Entrant(
-                name, name, week, remote, durability, memtable, 8 << 20, "leveled", "lz4", 10);
+                name,
+                name.replaceFirst("^my-", "").replaceFirst(":.*", ""),
+                week,
+                remote,
+                durability,
+                memtable,
+                8 << 20,
+                "leveled",
+                "lz4",
+                name.contains(":filter=0") ? 0 : 10);
     }
 
     /** Sets a statistic that the next contender's engine reports after the workload. */
@@ -92,9 +116,12 @@ final class ComparisonResults {
     /** Adds a contender with one run per rate. The workload is {@code fillrandom} unless another was set. */
     ComparisonResults contender(String name, double... rates) {
         names.add(name);
+        if (!entrant(name).remote()) {
+            counts.add(new Counts(name, 1_000_000, 3, 0.001, 2, 0, 0, 0, filesPerSeek, -1, -1, 0));
+        }
         for (int run = 0; run < rates.length; run++) {
             runs.add(new ComparisonResult.Run(
-                    name, run, found(rates[run]), new RecoveryResult(900, 0, 12, -1), List.of()));
+                    name, run, found(rates[run]), new RecoveryResult(12, 0, 12, -1), List.of()));
         }
         after.clear();
         return this;
@@ -154,8 +181,24 @@ final class ComparisonResults {
                 Stream.iterate(1_000, size -> size + 1_000).limit(bySize.length).toList();
         LoadSettings load = new LoadSettings(
                 largest.load().workloads(), 1_000 * bySize.length, 100, 1, 0, KeyChoice.USUAL, 7, sizes);
+        List<Counts> counts = new ArrayList<>();
+        for (int size = 0; size < bySize.length; size++) {
+            for (Counts one : bySize[size].counts()) {
+                counts.add(new Counts(
+                        one.contender(), sizes.get(size), 3, 0.001, 2, 0, 0, 0, one.filesPerSeek(), -1, -1, 0));
+            }
+        }
         return new ComparisonResult(
-                largest.command(), load, largest.machine(), largest.contenders(), largest.runs(), runs, List.of());
+                largest.command(),
+                load,
+                largest.machine(),
+                largest.contenders(),
+                largest.runs(),
+                runs,
+                List.of(),
+                counts,
+                Map.of(),
+                0);
     }
 
     ComparisonResult outcome() {
@@ -166,6 +209,9 @@ final class ComparisonResults {
                 names.stream().map(this::entrant).toList(),
                 runs.stream().mapToInt(ComparisonResult.Run::run).max().orElse(0) + 1,
                 runs,
-                List.of());
+                List.of(),
+                counts,
+                Map.of(),
+                otherLoad);
     }
 }

@@ -2,23 +2,23 @@ package kvstore.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import kvstore.CompactionStrategy;
 import kvstore.Compression;
 import kvstore.Durability;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
+import kvstore.bench.compare.ComparisonResult.Run;
 import kvstore.bench.process.ChildJvm;
-import kvstore.bench.report.Json;
+import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
 import kvstore.repeat.LongTest;
-import kvstore.watch.StoreListener;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,67 +36,50 @@ class MeasuredProcessTest {
     @ParameterizedTest
     @CsvSource({"map, 1", "lsm, 1", "leveled, 1", "map, 3", "lsm, 3", "leveled, 3"})
     void correctEnginePassesEveryWorkload(String engine, int threads) throws Exception {
-        LoadSettings load = new LoadSettings(Workload.compared(), 2_000, 20, threads, 0, KeyChoice.USUAL, 7);
-        Contender contender = new Contender(engine, StorageEngine.named(engine), OPTIONS);
-        try (ContenderRun session = ContenderRun.run(contender, load, directory, "store", StoreListener.NONE)) {
-            assertThat(session.phases())
-                    .hasSize(Workload.compared().size() + 1)
-                    .allSatisfy(phase ->
-                            assertThat(phase.wrong()).as(phase.figure()).isZero())
-                    .allSatisfy(phase ->
-                            assertThat(phase.perSecond()).as(phase.figure()).isPositive());
-            assertThat(session.model().wrongEntries(session.store())).isZero();
-        }
+        Run run = run(engine, new LoadSettings(Workload.compared(), 2_000, 20, threads, 0, KeyChoice.USUAL, 7));
+
+        assertThat(run.found().phases())
+                .hasSize(Workload.compared().size() + 1)
+                .allSatisfy(
+                        phase -> assertThat(phase.wrong()).as(phase.figure()).isZero())
+                .allSatisfy(phase ->
+                        assertThat(phase.perSecond()).as(phase.figure()).isPositive());
+        assertThat(run.recovered().wrong()).isZero();
     }
 
     @Test
     void fullScanCountsItsHeapAllocation() throws Exception {
-        LoadSettings load = new LoadSettings(List.of(Workload.READSEQ), 100, 20, 1, 0, KeyChoice.USUAL, 7);
-        Contender contender = new Contender("lsm", StorageEngine.named("lsm"), OPTIONS);
-        try (ContenderRun session = ContenderRun.run(contender, load, directory, "store", StoreListener.NONE)) {
-            assertThat(session.phases().get(0).allocated()).isPositive();
-        }
+        Run run = run("lsm", load(100, Workload.READSEQ));
+
+        assertThat(run.found().phases().getFirst().allocated()).isPositive();
     }
 
     @Test
     void eachSyncedWriteCountsOneFsync() throws Exception {
-        LoadSettings load = new LoadSettings(List.of(Workload.FILLSYNC), 2_000, 20, 1, 0, KeyChoice.USUAL, 7);
-        Contender contender = new Contender("map", StorageEngine.named("map"), OPTIONS);
-        try (ContenderRun session = ContenderRun.run(contender, load, directory, "store", StoreListener.NONE)) {
-            ProcessResults found = session.found(List.of(), Map.of());
+        LoadSettings load = load(2_000, Workload.FILLSYNC);
 
-            assertThat(found.fsyncs()).isEqualTo(found.writes()).isEqualTo(20);
-        }
+        ProcessResults found = run("map", load).found();
+
+        assertThat(found.fsyncs()).isEqualTo(found.writes()).isEqualTo(20);
+        assertThat(count("map", load, "counted").fsyncsPerWrite()).isEqualTo(1);
     }
 
     @Test
-    void anotherProcessCanVerifyTheContents() throws Exception {
-        LoadSettings load =
-                new LoadSettings(List.of(Workload.FILLRANDOM, Workload.YCSB_A), 1_000, 20, 2, 0, KeyChoice.USUAL, 7);
-        Contender contender = new Contender("map", StorageEngine.named("map"), OPTIONS);
-        MeasuredProcess.measure(contender, load, directory).close();
-
-        MeasuredProcess.recover(contender, load, directory);
-
-        assertThat(recovered().wrong()).isZero();
+    void resultsDescribeTheWorkloadsAndTheProcess() throws Exception {
         ProcessResults found =
-                Json.read(Files.readString(directory.resolve(MeasuredProcess.FOUND)), ProcessResults.class);
+                run("map", load(1_000, Workload.FILLRANDOM, Workload.YCSB_A)).found();
+
         assertThat(found.phases()).extracting(WorkloadResult::figure).containsExactly("fillrandom", "ycsb-a");
-        assertThat(found.liveBytes()).isEqualTo(1_000 * (16 + 20));
+        assertThat(found.liveBytes()).isEqualTo(1_000 * (16 + 100));
         assertThat(found.assertions()).isTrue(); // tests always run with assertions enabled
     }
 
     @ParameterizedTest
     @CsvSource({"map, REWRITE", "lsm, FLUSH", "leveled, COMPACTION"})
     void backgroundEventsAreMarkedInTheirWorkload(String engine, EventMarker.Kind kind) throws Exception {
-        LoadSettings load = new LoadSettings(
-                List.of(Workload.FILLRANDOM, Workload.OVERWRITE), 20_000, 100, 1, 0, KeyChoice.USUAL, 7);
-        Contender contender = new Contender(engine, StorageEngine.named(engine), OPTIONS);
+        ProcessResults found = run(engine, load(20_000, Workload.FILLRANDOM, Workload.OVERWRITE))
+                .found();
 
-        MeasuredProcess.measure(contender, load, directory).close();
-
-        ProcessResults found =
-                Json.read(Files.readString(directory.resolve(MeasuredProcess.FOUND)), ProcessResults.class);
         assertThat(found.phases())
                 .anySatisfy(phase -> assertThat(phase.marks())
                         .filteredOn(mark -> mark.kind() == kind)
@@ -109,19 +92,24 @@ class MeasuredProcessTest {
                         }));
     }
 
+    @ParameterizedTest
+    @CsvSource({"map", "lsm", "leveled"})
+    void countsRepeatExactlyDespiteBackgroundThreads(String engine) throws Exception {
+        LoadSettings load = load(4_000, Workload.FILLRANDOM, Workload.OVERWRITE);
+
+        assertThat(count(engine, load, "first")).isEqualTo(count(engine, load, "second"));
+    }
+
     @Test
     void entriesThatAreLostByThenAreCounted() throws Exception {
-        LoadSettings load = new LoadSettings(List.of(Workload.FILLRANDOM), 100, 20, 1, 0, KeyChoice.USUAL, 7);
-        Contender contender = new Contender("map", StorageEngine.named("map"), OPTIONS);
-        try (ContenderRun session = MeasuredProcess.measure(contender, load, directory)) {
-            Operation step = new Operation(20);
-            session.model().delete(step, 42);
-            step.run(session.store());
+        LoadSettings load = load(100, Workload.FILLRANDOM);
+        try (ContenderRun run =
+                new ContenderRun(contender("map"), load, load.workloads(), directory, System::nanoTime)) {
+            run.run(Workload.FILLRANDOM);
+            run.store().delete(run.model().keyOf(42));
+
+            assertThat(run.recover(-1).wrong()).isEqualTo(2); // one wrong get and one wrong scan
         }
-
-        MeasuredProcess.recover(contender, load, directory);
-
-        assertThat(recovered().wrong()).isEqualTo(2); // one wrong get and one wrong scan
     }
 
     @Test
@@ -150,22 +138,36 @@ class MeasuredProcessTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 MeasuredProcess.class.getName(),
-                "measure",
                 directory.toString(),
                 Integer.toString(large.toArguments().size())));
         command.addAll(large.toArguments());
         command.addAll(contender.toArguments());
         Process process = new ProcessBuilder(command).start();
 
+        process.getOutputStream().write("0\n".getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().close(); // as the OS does when the parent process exits
 
         String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(said).contains(ChildJvm.ORPHANED);
         assertThat(process.waitFor()).isEqualTo(1);
-        assertThat(directory.resolve(MeasuredProcess.FOUND)).doesNotExist();
+        assertThat(directory.resolve(MeasuredProcess.REPLY)).doesNotExist();
     }
 
-    private RecoveryResult recovered() throws Exception {
-        return Json.read(Files.readString(directory.resolve(MeasuredProcess.RECOVERED)), RecoveryResult.class);
+    private static LoadSettings load(int keys, Workload... workloads) {
+        return new LoadSettings(List.of(workloads), keys, 100, 1, 0, KeyChoice.USUAL, 7);
+    }
+
+    private static Contender contender(String engine) {
+        return new Contender(engine, StorageEngine.named(engine), OPTIONS);
+    }
+
+    private Run run(String engine, LoadSettings load) throws IOException {
+        try (MeasuredProcess process = new MeasuredProcess(contender(engine), load, directory, System::nanoTime)) {
+            return process.run(0);
+        }
+    }
+
+    private Counts count(String engine, LoadSettings load, String name) throws IOException {
+        return CountingRun.count(contender(engine), load, Files.createDirectory(directory.resolve(name)));
     }
 }

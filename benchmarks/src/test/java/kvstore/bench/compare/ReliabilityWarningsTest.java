@@ -13,25 +13,33 @@ class ReliabilityWarningsTest {
     }
 
     @Test
-    void busyMachineWarningComesFirst() {
+    void warnsOfProgramsThatRanMeanwhile() {
         assertThat(ReliabilityWarnings.of(new ComparisonResults()
-                        .load(1.6)
+                        .otherLoad(0.8)
                         .contender("map", 100, 100, 100)
                         .outcome()))
                 .singleElement()
                 .asString()
-                .contains("load average was 1.6 on 2 cores");
+                .contains("other programs used 80 % of the processors");
     }
 
     @Test
-    void warnsOfAssertionsFewRunsAndLargeSpread() {
+    void loadAverageThatABuildLeftBehindIsNoReasonToWarn() {
+        assertThat(ReliabilityWarnings.of(new ComparisonResults()
+                        .load(1.9)
+                        .contender("map", 100, 100, 100)
+                        .outcome()))
+                .isEmpty();
+    }
+
+    @Test
+    void warnsOfAssertionsAndFewRuns() {
         assertThat(ReliabilityWarnings.of(new ComparisonResults()
                         .assertions()
                         .contender("map", 100, 200)
                         .outcome()))
                 .anySatisfy(doubt -> assertThat(doubt).startsWith("assertions were on"))
-                .anySatisfy(doubt -> assertThat(doubt).startsWith("2 runs are too few"))
-                .anySatisfy(doubt -> assertThat(doubt).startsWith("the runs differ by ±33 % in fillrandom by map."));
+                .anySatisfy(doubt -> assertThat(doubt).startsWith("2 runs are too few"));
     }
 
     @Test
@@ -40,7 +48,7 @@ class ReliabilityWarningsTest {
                         new ComparisonResults().contender("map", 1e9, 1e9, 1e9).outcome()))
                 .singleElement()
                 .asString()
-                .startsWith("fillrandom took less than a twentieth of a second");
+                .startsWith("fillrandom took less than 2 ms");
     }
 
     @Test

@@ -23,18 +23,18 @@ class ReportsTest {
 
         assertThat(text(outcome)).containsPattern("map +3.0 +– +2.0 +0.0 +12 ");
         assertThat(ComparisonText.summary(outcome, UnaryOperator.identity()))
-                .containsPattern("bytes written per byte +█ 3.0")
-                .containsPattern("disk bytes per byte +█ 2.0")
-                .containsPattern("recovery, ms +█ 12");
+                .containsPattern("bytes written per byte +3\n")
+                .containsPattern("disk bytes per byte +2\n")
+                .containsPattern("recovery, ms +12 ±\\?");
     }
 
     @Test
     void terminalOfEightyColumnsShowsAllOfIt() {
-        String text = ComparisonText.of(TWO, UnaryOperator.identity());
+        String text = ComparisonText.details(TWO, UnaryOperator.identity());
 
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
         assertThat(text)
-                .containsPattern("map +210,000 +5 % +500 +990 +999 +100\n")
+                .containsPattern("map +210,000 +±10,000 +500 +990 +999 +100\n")
                 .containsPattern("map +3.0 +– +2.0 +0.0 +12 +300 correct\n");
     }
 
@@ -43,7 +43,7 @@ class ReportsTest {
         ComparisonResult outcome =
                 new ComparisonResults().contender("tenletters", 1.2e9).outcome();
 
-        assertThat(ComparisonText.of(outcome, UnaryOperator.identity())).contains("tenletters 1,200,000,000 ");
+        assertThat(ComparisonText.details(outcome, UnaryOperator.identity())).contains("tenletters 1,200,000,000 ");
     }
 
     /** The length of the name moves the line breaks of the verdict, which contains ×. */
@@ -56,10 +56,10 @@ class ReportsTest {
                 .contender("l".repeat(length), 100, 100, 100)
                 .outcome();
 
-        String text =
-                ComparisonText.of(outcome, signs -> signs.replace("±", "+-").replace("×", "times"));
+        String text = ComparisonText.details(
+                outcome, signs -> signs.replace("±", "+-").replace("×", "times"));
 
-        assertThat(text).contains(" +- ", " times ").doesNotContain("±", "×");
+        assertThat(text).contains(" +-", "times ").doesNotContain("±", "×");
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
     }
 
@@ -69,7 +69,7 @@ class ReportsTest {
                 new ComparisonResults().wrong(3).contender("lsm", 1, 1, 1).outcome();
 
         assertThat(outcome.correct()).isFalse();
-        assertThat(ComparisonText.of(outcome, UnaryOperator.identity())).contains("WRONG: 9");
+        assertThat(ComparisonText.details(outcome, UnaryOperator.identity())).contains("WRONG: 9");
         assertThat(ComparisonPage.markdown(outcome, "x.svg")).contains("**some were wrong");
         assertThat(ComparisonPage.html(outcome)).contains("some were wrong");
     }
@@ -78,7 +78,7 @@ class ReportsTest {
     void markdownPageShowsTheResultsAndThePlot() {
         assertThat(ComparisonPage.markdown(TWO, "x.svg"))
                 .contains("Made by `./kv compare`", "1,000,000 keys", "](x.svg)", "| `map` | 210,000 | ")
-                .contains("- **fillrandom**: " + ComparisonResults.LONGEST_NAME + " writes 2.00 × slower than map");
+                .contains("- **fillrandom**: " + ComparisonResults.LONGEST_NAME + " writes 2× slower than map");
         assertThat(ComparisonPage.chart(TWO))
                 .contains(">" + ComparisonResults.LONGEST_NAME + "<", ">210k<", ">space amplification<");
     }
@@ -95,10 +95,10 @@ class ReportsTest {
     @Test
     void everyOutputStatesTheSettings() {
         assertThat(List.of(text(TWO), ComparisonPage.html(TWO), ComparisonPage.markdown(TWO, "x.svg")))
-                .allSatisfy(output -> assertThat(output)
+                .allSatisfy(output -> assertThat(output.replaceAll("\\s+", " "))
                         .contains(
-                                "durability os: writes do not wait for an fsync",
-                                "file system ext4",
+                                "writes do not wait for an fsync",
+                                "ext4",
                                 "memtable 4MiB",
                                 "leveled: cache 8MiB, compression lz4, filter 10 bits"));
     }
@@ -121,10 +121,11 @@ class ReportsTest {
     })
     void settingsStateWhenWritesAreFsynced(String mode, Workload workload, String expected) {
         assertThat(text(new ComparisonResults()
-                        .durability(mode)
-                        .reading(workload)
-                        .contender("simple-map", 1)
-                        .outcome()))
+                                .durability(mode)
+                                .reading(workload)
+                                .contender("simple-map", 1)
+                                .outcome())
+                        .replaceAll("\\s+", " "))
                 .contains(expected);
     }
 
@@ -161,7 +162,8 @@ class ReportsTest {
     }
 
     private static String text(ComparisonResult outcome) {
-        return ComparisonText.of(outcome, UnaryOperator.identity());
+        return ComparisonText.details(outcome, UnaryOperator.identity())
+                + ComparisonText.summary(outcome, UnaryOperator.identity());
     }
 
     @Test

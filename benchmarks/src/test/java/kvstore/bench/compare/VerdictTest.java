@@ -10,73 +10,47 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VerdictTest {
     @ParameterizedTest
     @CsvSource({"map, lsm, faster", "lsm, map, slower"})
-    void engineThatWinsEveryRunIsNotTiedByAnOutlier(String slow, String fast, String direction) {
+    void oneOutlierAmongNineRunsDoesNotHideAWinner(String slow, String fast, String direction) {
         ComparisonResult outcome = new ComparisonResults()
-                .contender(slow, 100, 100, 100)
-                .contender(fast, 300, 1_700, 5_700)
+                .contender(slow, 100, 100, 100, 100, 100, 100, 100, 100, 100)
+                .contender(fast, 50, 1_600, 1_700, 1_700, 1_700, 1_700, 1_700, 1_800, 5_700)
                 .outcome();
 
-        assertThat(sentence(outcome)).isEqualTo("lsm writes 17.00 × " + direction + " than map (3.00 to 57.00).");
+        assertThat(sentence(outcome)).isEqualTo("lsm writes 17× " + direction + " than map.");
     }
 
     @Test
-    void ratioIsFormedRunByRun() {
+    void ratioIsThatOfThePrintedRates() {
         ComparisonResult outcome = new ComparisonResults()
-                .contender("map", 200, 100, 300)
-                .contender("lsm", 100, 50, 150)
+                .contender("map", 1_300, 1_440, 1_800)
+                .contender("lsm", 100, 144, 170)
                 .outcome();
 
-        assertThat(sentence(outcome)).startsWith("lsm writes 2.00 × slower than map (2.00 to 2.00)");
+        assertThat(ComparisonText.details(outcome, text -> text))
+                .containsPattern("map +1,400 +±400 ")
+                .containsPattern("lsm +140 +±50 ")
+                .contains("lsm writes 10× slower than map");
     }
 
-    @Test
-    void differenceWithinTheSpreadIsIgnored() {
-        ComparisonResult outcome = new ComparisonResults()
-                .contender("map", 100, 100, 100)
-                .contender("lsm", 90, 110, 130)
-                .outcome();
-
-        assertThat(sentence(outcome))
-                .isEqualTo("lsm and map cannot be told apart: the ratio ranges from 0.90 to 1.30.");
-    }
-
-    @Test
-    void largeRatioWithinTheSpreadIsNotReportedAsEqualSpeed() {
+    @ParameterizedTest
+    @CsvSource({"90, 110, 130", "90, 256, 416", "103, 103, 103"})
+    void differenceWithinTheIntervalsOrBelowATwentiethIsNotClaimed(double low, double median, double high) {
         ComparisonResult outcome = new ComparisonResults()
                 .contender("map", 100, 100, 100)
-                .contender("lsm", 90, 256, 416)
+                .contender("lsm", low, median, high)
                 .outcome();
 
-        assertThat(sentence(outcome))
-                .contains("cannot be told apart", "from 0.90 to 4.16")
-                .doesNotContain("as fast as");
+        assertThat(sentence(outcome)).isEqualTo("lsm and map cannot be told apart.");
     }
 
     @Test
-    void aSmallDifferenceIsNotSaidToBeWithinASpreadThatIsSmaller() {
+    void singleRunIsLabeled() {
         ComparisonResult outcome = new ComparisonResults()
-                .contender("map", 100, 100, 100)
-                .contender("lsm", 103, 103, 103)
-                .outcome();
-
-        assertThat(sentence(outcome))
-                .isEqualTo("lsm writes as fast as map: the difference, 1.03 × (1.03 to 1.03), is too small to count.");
-    }
-
-    @Test
-    void singleRunIsLabeledAndHasNoSpread() {
-        ComparisonResult apart = new ComparisonResults()
                 .contender("map", 100)
                 .contender("lsm", 300)
                 .outcome();
-        ComparisonResult alike = new ComparisonResults()
-                .contender("map", 100)
-                .contender("lsm", 103)
-                .outcome();
 
-        assertThat(sentence(apart)).startsWith("lsm writes 3.00 × faster than map in one run.");
-        assertThat(sentence(alike))
-                .isEqualTo("lsm writes as fast as map in one run: the difference, 1.03 ×, is too small to count.");
+        assertThat(sentence(outcome)).isEqualTo("lsm writes 3× faster than map in one run.");
     }
 
     @Test
@@ -92,15 +66,14 @@ class VerdictTest {
 
         assertThat(sentence(outcome))
                 .endsWith(
-                        "slower than map (3.00 to 3.00). Observed: leveled searches up to 3 tables, map only memory; 90 % of leveled's block reads missed the cache.");
+                        "slower than map. Observed: leveled searches up to 3 tables, map only memory; 90 % of leveled's block reads missed the cache.");
     }
 
     @Test
     void filtersAreMentionedForGetsButNotScans() {
         assertThat(sentence(filtered("lsm", 3, Workload.READRANDOM)))
-                .endsWith(
-                        "faster than lsm (3.00 to 3.00). Observed: leveled's Bloom filters avoided 90 % of table lookups.");
-        assertThat(sentence(filtered("lsm", 3, Workload.READSEQ))).endsWith("faster than lsm (3.00 to 3.00).");
+                .endsWith("faster than lsm. Observed: leveled's Bloom filters avoided 90 % of table lookups.");
+        assertThat(sentence(filtered("lsm", 3, Workload.READSEQ))).endsWith("faster than lsm.");
     }
 
     private static ComparisonResult filtered(String slow, int tables, Workload workload) {
@@ -140,7 +113,7 @@ class VerdictTest {
                 .contender("lsm", 100)
                 .outcome();
 
-        assertThat(sentence(outcome)).isEqualTo("simple-lsm reads 3.00 × faster than lsm in one run.");
+        assertThat(sentence(outcome)).isEqualTo("lsm reads 3× slower than simple-lsm in one run.");
     }
 
     /** The workload takes lsm 1,000 ms and leveled 2,000 ms. */
@@ -184,13 +157,15 @@ class VerdictTest {
     @ParameterizedTest
     @CsvSource({
         "map lsm leveled, lsm/map leveled/lsm",
-        "simple-lsm simple-leveled leveled, simple-leveled/simple-lsm simple-leveled/leveled",
+        "simple-lsm simple-leveled leveled, simple-leveled/simple-lsm leveled/simple-leveled",
         "leveled map, leveled/map",
         "simple-map simple-lsm simple-leveled, simple-lsm/simple-map simple-leveled/simple-lsm",
-        "my-simple-lsm simple-lsm my-lsm lsm, my-simple-lsm/simple-lsm simple-lsm/lsm my-lsm/lsm",
-        "my-simple-lsm lsm, my-simple-lsm/lsm",
+        "my-simple-lsm simple-lsm my-lsm lsm, my-simple-lsm/simple-lsm my-lsm/lsm lsm/simple-lsm",
+        "own-lsm my-simple-lsm simple-lsm, own-lsm/simple-lsm my-simple-lsm/simple-lsm",
+        "my-simple-lsm lsm, lsm/my-simple-lsm",
         "lsm leveled:filter=0 leveled, leveled:filter=0/leveled leveled/lsm",
         "leveled:filter=5 leveled:filter=0, leveled:filter=0/leveled:filter=5",
+        "leveled simple-map, leveled/simple-map",
         "simple-map leveled, leveled/simple-map",
         "map leveled localhost:1, leveled/map localhost:1/leveled"
     })

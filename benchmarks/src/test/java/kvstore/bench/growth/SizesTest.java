@@ -16,7 +16,7 @@ import kvstore.bench.workload.CheckedScan;
 import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.Plan;
 import kvstore.bench.workload.Workload;
-import kvstore.bench.workload.WorkloadLoops;
+import kvstore.bench.workload.WorkloadRunner;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +42,7 @@ class SizesTest {
     @BeforeEach
     void fill() throws Exception {
         subject = Subjects.named("lsm").open(directory.resolve("store"), PLAN.settings(false));
-        new WorkloadLoops(PLAN, keys).fill(subject, 1, keys::shuffled, WorkloadLoops.NO_LIMIT);
+        WorkloadRunner.of(subject, PLAN, keys).run(Workload.FILLRANDOM);
     }
 
     @AfterEach
@@ -102,19 +102,18 @@ class SizesTest {
     @Test
     @LongTest
     void everyReadIsMeasuredAndTheScanChecked() throws Exception {
-        Measurements measured =
-                GrowthWorker.run(Subjects.named("leveled"), Sweep.SIZES, PLAN, directory.resolve("run"));
+        Measurements measured = GrowthWorker.run(Subjects.named("leveled"), PLAN, directory.resolve("run"));
 
         assertThat(measured.metrics()).containsEntry("checked", 3_000.0).containsKey("readrandom.hits");
-        for (String metric : Sweep.SIZES.metrics()) {
+        for (String metric : Sweep.METRICS) {
             assertThat(measured.metrics().get(metric)).as(metric).isPositive();
         }
     }
 
     @Test
     void stepsGoFromAQuarterOfTheCacheToWhatIsAsked() {
-        assertThat(Sweep.SIZES.steps(SETTINGS)).containsExactly(1L << 18, 1L << 19, 1L << 20);
-        assertThat(Sweep.SIZES.plan(1 << 20, SETTINGS).count()).isEqualTo((1 << 20) / 116);
+        assertThat(Sweep.steps(SETTINGS)).containsExactly(1L << 18, 1L << 19, 1L << 20);
+        assertThat(Sweep.plan(1 << 20, SETTINGS).count()).isEqualTo((1 << 20) / 116);
     }
 
     @Test

@@ -35,7 +35,7 @@ class ReportsTest {
 
     @Test
     void ratiosAreFormedRoundByRound() {
-        String report = MarkdownReport.of(results(), "", "A note.");
+        String report = MarkdownReport.of(results(), "A note.");
 
         assertThat(report)
                 .contains("Made by `benchmarks/run \"<x>\"`")
@@ -72,7 +72,7 @@ class ReportsTest {
     void eachEngineIsComparedWithAnEquivalentRocksDb() {
         Results results = results("lsm", "leveled", "rocksdb-bloom");
 
-        assertThat(MarkdownReport.of(results, "", ""))
+        assertThat(MarkdownReport.of(results, ""))
                 .containsSubsequence(
                         "## As a ratio to RocksDB without filters",
                         "| fillseq | 4.00 | 4.00 | 2.00 |\n",
@@ -83,19 +83,19 @@ class ReportsTest {
 
     @Test
     void ourEnginesStandBesideTheBestOfTheOthersInEachRow() {
-        String report = MarkdownReport.of(results("lsm", "leveled", "rocksdb-bloom"), "", "");
+        String report = MarkdownReport.of(results("lsm", "leveled", "rocksdb-bloom"), "");
 
         assertThat(report)
                 .contains("| fillseq | 2.00 | 2.00 | rocksdb-bloom |")
                 .containsPattern("Ahead of the best: `lsm` in \\d of \\d, `leveled` in \\d of \\d rows\\.");
-        assertThat(MarkdownReport.of(results(), "", "")).doesNotContain("the best of the others");
+        assertThat(MarkdownReport.of(results(), "")).doesNotContain("the best of the others");
     }
 
     @Test
     void everyPageStatesLz4Compression() {
         Results results = results(PLAN.with(Compression.LZ4, 50, 0), "lsm", "leveled", "rocksdb-bloom");
 
-        assertThat(MarkdownReport.of(results, "", ""))
+        assertThat(MarkdownReport.of(results, ""))
                 .contains("with values of 100 bytes, 50 % of which are the same byte and the rest random, compressed"
                         + " with LZ4 by the stores that can;")
                 .contains("| on disk after overwrite | 0.90 | 0.90 | 1.00 |");
@@ -106,7 +106,7 @@ class ReportsTest {
 
     @Test
     void reportStatesZstandardCompression() {
-        assertThat(MarkdownReport.of(results(PLAN.with(Compression.ZSTD, 50, 0), "leveled"), "", ""))
+        assertThat(MarkdownReport.of(results(PLAN.with(Compression.ZSTD, 50, 0), "leveled"), ""))
                 .contains("compressed with Zstandard by the stores that can")
                 .contains("| on disk after overwrite, MB | 180 | 200 |");
     }
@@ -115,7 +115,7 @@ class ReportsTest {
     void reportStatesTheRateLimitOfTheWriter() {
         Plan heldBack = PLAN.with(Compression.NONE, 0, 90_000);
 
-        assertThat(MarkdownReport.of(results(heldBack, "lsm"), "", ""))
+        assertThat(MarkdownReport.of(results(heldBack, "lsm"), ""))
                 .contains("The writer of readwhilewriting is held to 90,000 writes a second.");
     }
 
@@ -150,7 +150,7 @@ class ReportsTest {
 
     @Test
     void baselineThatWasNotMeasuredHasNoRatios() {
-        assertThat(MarkdownReport.of(results("leveled"), "", ""))
+        assertThat(MarkdownReport.of(results("leveled"), ""))
                 .contains("RocksDB without filters")
                 .doesNotContain("RocksDB with Bloom filters");
     }
@@ -189,8 +189,8 @@ class ReportsTest {
 
         Results again = Json.read(Json.write(results), Results.class);
 
-        assertThat(MarkdownReport.of(again, "", ""))
-                .isEqualTo(MarkdownReport.of(results, "", ""))
+        assertThat(MarkdownReport.of(again, ""))
+                .isEqualTo(MarkdownReport.of(results, ""))
                 .contains("- rocksdb in round 2: out of memory")
                 .contains("| fillseq | 4.00 |");
     }

@@ -17,10 +17,9 @@ import kvstore.bench.store.SubjectProvider;
 import kvstore.bench.store.Subjects;
 import kvstore.bench.workload.CorrectnessCheck;
 import kvstore.bench.workload.Keys;
-import kvstore.bench.workload.OperationTimer;
 import kvstore.bench.workload.Plan;
 import kvstore.bench.workload.Workload;
-import kvstore.bench.workload.WorkloadLoops;
+import kvstore.bench.workload.WorkloadRunner;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkerTest {
     /** The read duration is zero, so each workload stops after a few reads. */
@@ -82,19 +80,6 @@ class WorkerTest {
         assertThatThrownBy(ofNothing::read).hasMessage("a key is lost");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 3, 7})
-    void everyKeyIsWrittenHoweverManyThreadsShareThem(int threads) throws Exception {
-        Keys keys = new Keys(PLAN.count(), PLAN.seed());
-        try (Subject subject = Subjects.named("map").open(directory, PLAN.settings(false))) {
-            OperationTimer.Outcome filled =
-                    new WorkloadLoops(PLAN, keys).fill(subject, threads, keys::shuffled, WorkloadLoops.NO_LIMIT);
-
-            assertThat(filled.operations()).isEqualTo(PLAN.count());
-            assertThat(subject.scan(null, Long.MAX_VALUE, (key, value) -> {})).isEqualTo(PLAN.count());
-        }
-    }
-
     @Test
     void metricsRoundTripThroughALine() {
         Measurements measured = Measurements.empty();
@@ -128,7 +113,7 @@ class WorkerTest {
         Path store = Files.createDirectory(directory.resolve(name));
         Keys keys = new Keys(plan.count(), plan.seed());
         try (Subject subject = Subjects.named("leveled").open(store, plan.settings(false))) {
-            new WorkloadLoops(plan, keys).fill(subject, 1, Keys::inOrder, WorkloadLoops.NO_LIMIT);
+            WorkloadRunner.of(subject, plan.withThreads(1), keys).run(Workload.FILLSEQ);
             return subject.stats().entrySet().stream()
                     .filter(stat -> stat.getKey().matches("level_[0-9]+_size"))
                     .mapToLong(Map.Entry::getValue)

@@ -9,15 +9,18 @@ import static kvstore.cli.command.FlagGroup.MINE;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.Limits;
-import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.bench.CommonOptions;
 import kvstore.bench.StoreLocation;
@@ -26,11 +29,11 @@ import kvstore.bench.compare.ComparisonPage;
 import kvstore.bench.compare.ComparisonResult;
 import kvstore.bench.compare.ComparisonText;
 import kvstore.bench.compare.Contender;
-import kvstore.bench.compare.KeyChoice;
 import kvstore.bench.compare.LoadSettings;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Json;
 import kvstore.bench.report.ShellWords;
+import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Engines;
@@ -56,7 +59,7 @@ import picocli.CommandLine.Spec;
 /** {@code kv compare}. */
 @Command(
         name = "compare",
-        description = "Benchmarks engines side by side, and reports the differences.",
+        description = "Compares weeks or engines, and reports what each one gains and costs.",
         footer = {
             "",
             "Workloads: fillseq, fillsync, fillrandom, readrandom, readhot, readmissing, readseq, seekrandom, "
@@ -64,10 +67,9 @@ import picocli.CommandLine.Spec;
                     + "and fillsync have stores of their own; the others use the store that fillrandom wrote, and wait "
                     + "until its background work is done.",
             "",
-            "In each run, each engine gets its own JVMs and a temporary directory, and the order of the"
-                    + " engines changes. At the end, the engine's process exits without closing the store, and"
-                    + " another process measures the recovery. Every result is verified: exit status 3 if one is"
-                    + " wrong.",
+            "Each engine gets its own JVM. Counts come from an untimed run, and repeat exactly for a seed and one thread."
+                    + " After a warm-up, the engines take turns at timed runs, each of which ends with a recovery as"
+                    + " after a kill. Every result is verified: exit status 3 if one is wrong.",
             "",
             "With --connect, the store at that address is included, with its server's settings. It must"
                     + " be empty, and is left empty. With --beside, two remote stores are compared on puts and gets,"
@@ -90,11 +92,13 @@ public final class CompareCommand extends Subcommand {
     private static final long SEED = 20_260_101;
     private static final int MAX_ENTRIES = 10_000_000;
     private static final int MAX_SIZES = 8;
-    private static final List<Integer> DEFAULT_SIZES = List.of(3_000, 12_000, 48_000);
-    private static final int DEFAULT_REMOTE_SIZE = 100_000;
+    private static final int DEFAULT_SIZE = 4_000;
+    private static final int DEFAULT_RUNS = 9;
+    private static final Duration DEFAULT_TIME_LIMIT = Duration.ofSeconds(18);
+    private static final int DEFAULT_RUNS_BESIDE = 3;
     private static final int MAX_THREADS = 64;
     private static final int MAX_RUNS = 100;
-    private static final String DEFAULT_WORKLOADS = "fillrandom,readrandom,readmissing,readseq,seekrandom,overwrite";
+    private static final String DEFAULT_WORKLOADS = "fillrandom,readrandom,readmissing,seekrandom,overwrite";
 
     /** Options that are rejected with {@code --beside}, where they would have no effect. */
     private static final List<String> OF_ENGINES = List.of(
@@ -111,7 +115,8 @@ public final class CompareCommand extends Subcommand {
             "--report",
             "--md",
             "--json",
-            "--replace");
+            "--replace",
+            "--details");
 
     private static final String HTML = ".html";
     private static final String MARKDOWN = ".md";
@@ -120,9 +125,10 @@ public final class CompareCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "ENGINE",
-            description = "Weeks or engines to compare, as in 'week1 week2' or 'week3 leveled'. With --mine, your"
-                    + " versions are added. An engine may have settings, as in leveled:filter=0:compression=none; "
-                    + Contenders.SETTINGS + ".")
+            description =
+                    "Weeks or engines to compare, as in 'week1 week2' or 'week3 leveled'; by default weeks 1 to 3. With --mine, your"
+                            + " versions are added. An engine may have settings, as in leveled:filter=0:compression=none; "
+                            + Contenders.SETTINGS + ".")
     List<String> arguments = new ArrayList<>();
 
     @Option(names = "--engines", split = ",", paramLabel = "NAME", description = "The same, separated by commas.")
@@ -146,18 +152,27 @@ public final class CompareCommand extends Subcommand {
             names = "--num",
             paramLabel = "N",
             split = ",",
-            description =
-                    "Keys in a store. Several sizes show trends. Default 3000,12000,48000, or with --connect 100000.")
+            description = "Keys in a store. Several sizes show trends. Default 4000.")
     int @Nullable [] entries;
 
-    @Option(names = "--value-size", paramLabel = "B", description = "Bytes per value, such as 100 or 4KB. Default 100.")
-    String valueSize = "100";
+    @Option(
+            names = "--value-size",
+            paramLabel = "B",
+            description = "Bytes per value, such as 100 or 4KB. Default 1000.")
+    String valueSize = "1000";
 
     @Option(names = "--threads", paramLabel = "T", description = "Threads per workload. Default 1.")
     int threads = 1;
 
-    @Option(names = "--runs", paramLabel = "R", description = "Number of runs; medians are shown. Default 3.")
-    int runs = 3;
+    @Option(
+            names = "--runs",
+            paramLabel = "R",
+            description = "Number of timed runs. Default 3 to 9, as many as begin within 18 seconds.")
+    @Nullable
+    Integer runs;
+
+    @Option(names = "--details", description = "Also print rates, percentiles and a verdict for each workload.")
+    boolean details;
 
     @Option(
             names = "--keys",
@@ -228,10 +243,12 @@ public final class CompareCommand extends Subcommand {
         String address = context.flags().connect;
         ComparisonResult outcome = address == null ? run(load, compared) : runBeside(address, load, compared, options);
         Style style = context.flags().style();
-        context.out().print(ComparisonText.of(outcome, style::text));
+        if (details) {
+            context.out().print(ComparisonText.details(outcome, style::text));
+        }
+        context.out().print(ComparisonText.summary(outcome, style::text));
         context.out().flush();
         context.environment().err().print(ComparisonText.warnings(outcome, style::text));
-        context.out().print(ComparisonText.summary(outcome, style::text));
         writeReports(outcome);
         if (!outcome.correct()) {
             return ExitStatus.DAMAGED;
@@ -251,8 +268,8 @@ public final class CompareCommand extends Subcommand {
             throw new IllegalArgumentException(
                     "--beside always measures the same puts and gets; leave out " + String.join(", ", useless));
         }
-        CommonOptions.requireWithin("--runs", runs, 1, MAX_RUNS);
-        for (String line : SideBySide.compare(address, other, runs, SideBySide.TURN)) {
+        CommonOptions.requireWithin("--runs", runs(), 1, MAX_RUNS);
+        for (String line : SideBySide.compare(address, other, runs(), SideBySide.TURN)) {
             context.out().println(line);
         }
         return ExitStatus.DONE;
@@ -302,18 +319,17 @@ public final class CompareCommand extends Subcommand {
 
     private List<Contender> contenders(StoreOptions options) throws IOException {
         if (context.flags().mine) {
-            StudentCode code = new StudentCode(context.environment());
-            List<String> names = names().isEmpty()
-                    ? List.of(
-                            code.latest().name(), Engines.tunedOf(code.latest()).name())
-                    : names();
-            return Contenders.withOwn(Contenders.parse(names, options), code, context::note);
+            return Contenders.withOwn(names(), options, new StudentCode(context.environment()), context::note);
         }
-        return names().isEmpty()
-                ? StorageEngine.all().stream()
-                        .map(engine -> new Contender(engine.name(), engine, options))
-                        .toList()
-                : Contenders.parse(names(), options);
+        return Contenders.parse(
+                names().isEmpty()
+                        ? Engines.simple().stream().map(Engines::label).toList()
+                        : names(),
+                options);
+    }
+
+    private int runs() {
+        return Objects.requireNonNullElse(runs, beside == null ? DEFAULT_RUNS : DEFAULT_RUNS_BESIDE);
     }
 
     /** Returns the weeks and engines that the command line names, as arguments or with {@code --engines}. */
@@ -334,7 +350,7 @@ public final class CompareCommand extends Subcommand {
             throw new IllegalArgumentException(
                     "--threads " + threads + " needs as many entries; --num is " + sizes.get(0));
         }
-        CommonOptions.requireWithin("--runs", runs, 1, MAX_RUNS);
+        CommonOptions.requireWithin("--runs", runs(), 1, MAX_RUNS);
         CommonOptions.requireWithin("--compressible", compressible, 0, 100);
         long valueBytes = ByteSize.parse(valueSize);
         CommonOptions.requireWithin("--value-size", valueBytes, 1, Limits.MAX_VALUE_BYTES);
@@ -346,7 +362,7 @@ public final class CompareCommand extends Subcommand {
     private List<Integer> sizes() {
         boolean remote = context.flags().connect != null;
         if (entries == null) {
-            return remote ? List.of(DEFAULT_REMOTE_SIZE) : DEFAULT_SIZES;
+            return List.of(DEFAULT_SIZE);
         }
         List<Integer> sizes = Arrays.stream(entries).distinct().sorted().boxed().toList();
         if (sizes.size() > 1 && sizes.contains(0)) {
@@ -400,14 +416,26 @@ public final class CompareCommand extends Subcommand {
         List<String> javaOptions = variable == null ? List.of() : List.of(variable.split("\\s+", -1));
         try (ScratchDirectory place = ScratchDirectory.in(parent, "compare")) {
             place.removeLeftOvers("a comparison", told -> context.note("kv: " + told));
-            return run(new Comparison(load, compared, runs, place.path(), javaOptions));
+            Duration timeLimit = runs == null ? DEFAULT_TIME_LIMIT : ChronoUnit.FOREVER.getDuration();
+            return run(new Comparison(load, compared, runs(), timeLimit, place.path(), javaOptions));
         }
     }
 
     private ComparisonResult run(Comparison comparison) throws IOException {
+        PrintStream err = context.environment().err();
+        boolean hasBar = context.environment().terminals().err();
         try (ProgressDisplay progress = ProgressDisplay.ofSteps(context, "compare", comparison.turns())) {
-            return comparison.run(
-                    command(), (contender, run, turn) -> progress.at(turn, "run " + (run + 1) + ": " + contender));
+            return comparison.run(command(), (contender, run, turn) -> {
+                progress.at(turn, (run == 0 ? "warm-up" : "run " + run) + ": " + contender);
+                if (!hasBar) { // a log gets one line, with a dot for each turn
+                    err.print(turn == 0 ? "measuring ." : ".");
+                    err.flush();
+                }
+            });
+        } finally {
+            if (!hasBar) {
+                err.println();
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,14 +29,15 @@ final class Contenders {
 
     private Contenders() {}
 
-    /** Parses the values of {@code --engines}. Rejects duplicates, which would compare an engine with itself. */
+    /** Parses the named engines. Rejects duplicates, which would compare an engine with itself. */
     static List<Contender> parse(List<String> texts, StoreOptions options) {
         List<Contender> contenders = new ArrayList<>();
-        Set<String> names = new HashSet<>();
+        Set<String> labels = new HashSet<>();
         for (String text : texts) {
             contenders.add(parse(text, options));
-            if (!names.add(text)) {
-                throw new IllegalArgumentException("--engines names " + text + " twice; an engine can be compared with "
+            if (!labels.add(text.replaceFirst(
+                    "^[^:]*", Engines.label(contenders.getLast().engine())))) {
+                throw new IllegalArgumentException(text + " is named twice; an engine can be compared with "
                         + "itself under other settings, as in leveled,leveled:filter=0");
             }
         }
@@ -62,8 +64,25 @@ final class Contenders {
     /**
      * Inserts the student's versions before each engine that the student has finished. If there is none, the exception
      * explains what the first engine lacks.
+     *
+     * @param texts the named engines, where {@code my-week2} and {@code own-lsm} also stand for our {@code week2}; if
+     *     empty, the engines of the student's latest week
      */
-    static List<Contender> withOwn(List<Contender> ours, StudentCode code, Consumer<String> notes) throws IOException {
+    static List<Contender> withOwn(List<String> texts, StoreOptions options, StudentCode code, Consumer<String> notes)
+            throws IOException {
+        Set<String> named = new LinkedHashSet<>();
+        for (String text : texts) {
+            String engine = text.split(":", -1)[0];
+            if (Engines.isOwnDesign(engine)) {
+                named.add(Engines.label(code.choose(engine).ours()) + text.substring(engine.length()));
+            } else {
+                named.add(text.replaceFirst("^" + Engines.MINE, ""));
+            }
+        }
+        if (named.isEmpty()) {
+            named.addAll(List.of(Engines.label(code.latest()), Engines.label(Engines.tunedOf(code.latest()))));
+        }
+        List<Contender> ours = parse(List.copyOf(named), options);
         List<Contender> all = new ArrayList<>();
         List<String> omitted = new ArrayList<>();
         for (Contender contender : ours) {
@@ -74,7 +93,7 @@ final class Contenders {
             if (code.isFinished(contender.engine())) {
                 all.add(inPlaceOf(contender, code.compile(StudentCode.versionOf(contender.engine()))));
             } else if (Engines.isSimple(contender.engine())) {
-                omitted.add(StudentCode.label(contender.name()));
+                omitted.add(Engines.MINE + contender.name());
             }
             all.add(contender);
         }
@@ -86,9 +105,10 @@ final class Contenders {
     }
 
     private static Contender inPlaceOf(Contender ours, StudentCode.Compiled own) {
-        String name = ours.name().replace(ours.engine().name(), own.engine().name());
-        return new Contender(
-                StudentCode.label(name), own.engine(), ours.options(), own.classPath(), Watchdog.Child.class);
+        String name = Engines.isOwnDesign(own.engine().name())
+                ? ours.name().replaceFirst("^[^:]*", own.engine().name())
+                : Engines.MINE + ours.name();
+        return new Contender(name, own.engine(), ours.options(), own.classPath(), Watchdog.Child.class);
     }
 
     private static StoreOptions with(StoreOptions options, StorageEngine engine, String setting) {

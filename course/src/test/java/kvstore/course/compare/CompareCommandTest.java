@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
@@ -41,7 +42,9 @@ class CompareCommandTest {
                 "--engines=,|there is no engine ''",
                 "--engines=lsm:filter|filter",
                 "--engines=map,lsm:filter=10|the engine lsm has no setting 'filter'; engines that have it: leveled",
-                "--engines=map,map|--engines names map twice",
+                "--engines=map,map|map is named twice",
+                "--engines=week2,simple-lsm|simple-lsm is named twice",
+                "own-lsm|--mine runs your own code",
                 "--engine=map|use --engines to select the engines",
                 "--data=elsewhere|--data is not for compare",
                 "--beside=127.0.0.1:1|--beside needs a store to compare with: add --connect ADDRESS",
@@ -116,16 +119,24 @@ class CompareCommandTest {
 
     @Test
     @LongTest
-    void summaryShowsWhatEachWeekGainsOnOneScreen() {
-        assertThat(run.kv("compare", "--plain", "--num=1000,4000,16000", "--memtable-size=128KB", "--runs=1"))
+    void defaultComparisonShowsEachWeeksTradeOffOnOneScreenAsTheManualDoes() throws IOException {
+        // The default size of the memtable, which Run would override.
+        assertThat(run.kv("compare", "--runs=1", "--memtable-size=256KB"))
                 .as(run.errors())
                 .isZero();
 
-        String summary = run.output().substring(run.output().indexOf("Summary"));
-        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
-        assertThat(summary)
-                .containsPattern("(?s)Week 2: lsm vs map.*gains: memory.*recovery.*costs:.*gets.*writes.*Week 3")
-                .containsPattern("(?s)Week 3: leveled vs lsm.*gains:.*gets.*scans.*disk space.*costs:.*memory");
+        assertThat(run.output().lines()).hasSizeLessThan(32).allMatch(line -> line.length() <= 80);
+        String manual = Files.readString(Path.of("../docs/compare/README.md"));
+        String printed = manual.split("```text\n", -1)[1].split("```", -1)[0];
+        assertThat(withoutHeap(run.output())).containsSubsequence(withoutHeap(printed));
+        assertThat(run.output()).contains("gain memory");
+    }
+
+    /** Of the findings, only the one about the heap is not exact. */
+    private static List<String> withoutHeap(String text) {
+        return text.lines()
+                .filter(line -> !line.contains("heap") && !line.contains("durability"))
+                .toList();
     }
 
     @Test
@@ -179,18 +190,19 @@ class CompareCommandTest {
 
     @Test
     @LongTest
-    void plainComparisonIsInAsciiAndShowsNoProgressToAPipe() {
+    void plainComparisonIsInAsciiAndShowsItsProgressToAPipeInOneLine() {
         int status = run.kv(
-                "compare", "--plain", "--engines=map", "--workloads=fillrandom,readrandom", "--num=500", "--runs=2");
+                "compare", "--plain", "map", "--details", "--workloads=fillrandom,readrandom", "--num=500", "--runs=2");
 
         assertThat(status).as(run.errors()).isZero();
         assertThat(run.output())
-                .startsWith("500 keys of 16 bytes, values of 100 (50 % compressible), 1 thread; 2 runs\n")
-                .contains(" +- ", "p50 us", "fillrandom", "correct")
+                .contains("Workload: put 500 keys with 1,000-byte values, then get\n", "median of 2 runs")
+                .contains(" +-", "p50 us", "fillrandom", "correct")
                 .matches("(?s)\\p{ASCII}*");
         assertThat(run.errors()).matches("(?s)\\p{ASCII}*");
+        assertThat(run.errors()).containsOnlyOnce("measuring ...\n");
         assertThat(run.errors().lines())
-                .allSatisfy(line -> assertThat(line).matches("(kv: warning: | {4}|kv: removed ).*"));
+                .allSatisfy(line -> assertThat(line).matches("(measuring |kv: warning: | {4}|kv: removed ).*"));
     }
 
     @Test

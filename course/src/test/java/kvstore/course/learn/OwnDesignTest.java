@@ -99,11 +99,12 @@ class OwnDesignTest {
                 .isZero();
         assertThat(run.output()).contains("\nown-map", "\nweek1");
 
-        run.kv("compare", "--mine", "--engines=simple-map", "--runs=1", "--num=100", "--workloads=fillrandom");
-        assertThat(run.output())
+        assertThat(run.kv("compare", "--mine", "own-map", "--runs=1", "--num=100,200", "--workloads=fillrandom"))
                 .as(run::errors)
-                .contains("own-map", "my-simple-map")
-                .doesNotContain(" in run 1");
+                .isZero();
+        assertThat(run.output())
+                .contains("Results of own-map, my-week1 and week1 were correct", "own-map against week1")
+                .containsPattern("bytes written per byte( +[0-9.]+){3}\n");
     }
 
     @Test

@@ -182,17 +182,11 @@ class StudentCodeTest {
         solve(Week.WEEK1, Track.MAIN);
         edit(LOG, APPEND, FAILING_APPEND);
 
-        run.kv(
-                "compare",
-                "--mine",
-                "--engines=simple-map,simple-lsm",
-                "--runs=1",
-                "--num=100",
-                "--workloads=fillrandom");
+        run.kv("compare", "--mine", "week1", "week2", "--runs=1", "--num=100", "--workloads=fillrandom");
 
         assertThat(run.output() + run.errors())
-                .contains("my-simple-map in run 1", "marker", "my-simple-lsm is left out")
-                .doesNotContainPattern("(?<!my-)simple-map in run");
+                .contains("my-week1 in the warm-up", "marker", "my-week2 is left out")
+                .doesNotContainPattern("(?<!my-)week1 in ");
     }
 
     private void start(Week week) {

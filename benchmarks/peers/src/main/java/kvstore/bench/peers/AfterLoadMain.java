@@ -15,7 +15,7 @@ import kvstore.bench.store.Subjects;
 import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.Plan;
 import kvstore.bench.workload.Workload;
-import kvstore.bench.workload.WorkloadLoops;
+import kvstore.bench.workload.WorkloadRunner;
 
 /**
  * {@code benchmarks/run after-load [ROUNDS]}: compares random gets with RocksDB directly after a new process has loaded a
@@ -59,15 +59,12 @@ public final class AfterLoadMain {
             Keys keys = new Keys(plan.count(), plan.seed());
             Measurements measured = Measurements.empty();
             try (Subject store = job.provider().open(job.directory(), plan.settings(false))) {
-                var load = new WorkloadLoops(plan, keys).fill(store, 1, keys::shuffled, WorkloadLoops.NO_LIMIT);
+                var load = WorkloadRunner.of(store, plan, keys).run(Workload.FILLRANDOM);
                 measured.add("puts/s of the load", load.perSecond());
                 for (int second = 1; second <= SECONDS; second++) {
-                    WorkloadLoops inNewOrder = new WorkloadLoops(plan, new Keys(plan.count(), plan.seed() + second));
-                    measured.add(
-                            "gets/s in second " + second,
-                            inNewOrder
-                                    .read(Workload.READRANDOM, store, Long.MAX_VALUE)
-                                    .perSecond());
+                    Keys inNewOrder = new Keys(plan.count(), plan.seed() + second);
+                    var gets = WorkloadRunner.of(store, plan, inNewOrder).run(Workload.READRANDOM);
+                    measured.add("gets/s in second " + second, gets.perSecond());
                 }
             }
             measured.print();

@@ -1,4 +1,4 @@
-package kvstore.bench.compare;
+package kvstore.bench.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import kvstore.bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +13,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OperationGeneratorTest {
     private static final int ENTRIES = 1_000;
     private static final int THREADS = 3;
+
+    private static final Plan PLAN = new Plan(List.of(), ENTRIES, 10, THREADS, 0, 0, 0, 7);
 
     static List<Workload> scripted() {
         return Workload.compared().stream()
@@ -30,14 +31,13 @@ class OperationGeneratorTest {
     @ParameterizedTest
     @MethodSource("scripted")
     void threadsWriteEntriesOfTheirOwn(Workload workload) {
-        LoadSettings load = load(workload, KeyChoice.USUAL);
-        ReferenceModel model = new ReferenceModel(load, ENTRIES);
+        ReferenceModel model = new ReferenceModel(PLAN, ENTRIES);
         Set<Integer> others = new HashSet<>();
         for (int thread = 0; thread < THREADS; thread++) {
             Set<Integer> own = new HashSet<>();
             Operation step = new Operation(10);
-            OperationGenerator.Writer script = OperationGenerator.of(workload, load, model, thread);
-            for (int i = 0; i < model.turns(load.operations(workload), thread); i++) {
+            OperationGenerator.Writer script = OperationGenerator.of(workload, PLAN, KeyChoice.USUAL, model, thread, 7);
+            for (int i = 0; i < PLAN.shareOf(ENTRIES, thread); i++) {
                 script.write(i, step);
                 if (step.putBytes() > 0) {
                     own.add(step.item);
@@ -64,17 +64,12 @@ class OperationGeneratorTest {
                 .isGreaterThan(20);
     }
 
-    private static LoadSettings load(Workload workload, KeyChoice keys) {
-        return new LoadSettings(List.of(workload), ENTRIES, 10, THREADS, 0, keys, 7);
-    }
-
     private static List<String> steps(Workload workload, KeyChoice keys, int thread) {
-        LoadSettings load = load(workload, keys);
-        ReferenceModel model = new ReferenceModel(load, ENTRIES);
-        OperationGenerator.Writer script = OperationGenerator.of(workload, load, model, thread);
+        ReferenceModel model = new ReferenceModel(PLAN, ENTRIES);
+        OperationGenerator.Writer script = OperationGenerator.of(workload, PLAN, keys, model, thread, 7);
         Operation step = new Operation(10);
         List<String> steps = new ArrayList<>();
-        for (int i = 0; i < model.turns(ENTRIES, thread); i++) {
+        for (int i = 0; i < PLAN.shareOf(ENTRIES, thread); i++) {
             script.write(i, step);
             steps.add(step.kind + " " + step.item);
         }

@@ -1,9 +1,7 @@
-package kvstore.bench.compare;
+package kvstore.bench.workload;
 
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
-import kvstore.bench.workload.Keys;
-import kvstore.bench.workload.Workload;
 
 /**
  * Generates one thread's operations for a workload. The sequence depends only on the seed, so it is identical for all
@@ -18,35 +16,38 @@ final class OperationGenerator {
         void write(int i, Operation step);
     }
 
-    private final ReferenceModel model;
-    private final LoadSettings load;
+    private final KeyModel model;
+    private final Plan plan;
+    private final KeyChoice distribution;
     private final int thread;
     private final SplittableRandom random;
     private final IntSupplier any;
     private final IntSupplier turn;
     private final Workload workload;
 
-    private OperationGenerator(Workload workload, LoadSettings load, ReferenceModel model, int thread) {
+    private OperationGenerator(
+            Workload workload, Plan plan, KeyChoice distribution, KeyModel model, int thread, long seed) {
         this.workload = workload;
-        this.load = load;
+        this.plan = plan;
+        this.distribution = distribution;
         this.model = model;
         this.thread = thread;
-        this.random = new SplittableRandom(load.seed() ^ Keys.mix(workload.id().hashCode() * 1_000L + thread));
-        this.any = load.keys().in(workload).numbers((int) workload.keysOutOf(load.entries()), random);
-        this.turn = load.keys().in(workload).numbers(Math.max(1, model.turns(load.entries(), thread)), random);
+        this.random = new SplittableRandom(seed ^ Keys.mix(workload.id().hashCode() * 1_000L + thread));
+        this.any = distribution.in(workload).numbers((int) workload.keysOutOf(plan.count()), random);
+        this.turn = distribution.in(workload).numbers(ownEntries(), random);
     }
 
     /**
      * Returns a thread's script. In {@code readwhilewriting}, the thread numbered after the last reader is the writer.
      */
-    static Writer of(Workload workload, LoadSettings load, ReferenceModel model, int thread) {
-        return new OperationGenerator(workload, load, model, thread).writer();
+    static Writer of(Workload workload, Plan plan, KeyChoice distribution, KeyModel model, int thread, long seed) {
+        return new OperationGenerator(workload, plan, distribution, model, thread, seed).writer();
     }
 
     private Writer writer() {
         return switch (workload) {
-            case FILLSEQ -> (i, step) -> model.put(step, model.itemAt((long) i * load.threads() + thread));
-            case FILLRANDOM, FILLSYNC -> (i, step) -> model.put(step, own(i));
+            case FILLSEQ -> (i, step) -> model.put(step, model.itemAt((long) i * plan.threads() + thread));
+            case FILLRANDOM, FILLSYNC, FILLSYNC1, FILLSYNC4, FILLSYNC16 -> (i, step) -> model.put(step, own(i));
             case OVERWRITE -> overwriting();
             case DELETERANDOM -> {
                 Keys order = orderOfOwn();
@@ -56,7 +57,7 @@ final class OperationGenerator {
             case READMISSING -> (i, step) -> model.getMissing(step, any.getAsInt());
             case SEEKRANDOM -> (i, step) -> model.scan(step, any.getAsInt(), Workload.SEEK_ENTRIES);
             case READWHILEWRITING ->
-                thread == load.threads()
+                thread == plan.threads()
                         ? (i, step) -> model.put(step, any.getAsInt())
                         : (i, step) -> model.get(step, any.getAsInt(), false);
             case YCSB_A -> reading(50, this::put);
@@ -72,15 +73,17 @@ final class OperationGenerator {
     /** Overwrites every entry once, in a different order than the fill, unless the key distribution is zipfian. */
     private Writer overwriting() {
         Keys order = orderOfOwn();
-        return load.keys() == KeyChoice.ZIPFIAN
+        return distribution == KeyChoice.ZIPFIAN
                 ? (i, step) -> put(step)
                 : (i, step) -> model.put(step, own((int) order.permuted(i)));
     }
 
     private Keys orderOfOwn() {
-        return new Keys(
-                Math.max(1, model.turns(load.entries(), thread)),
-                load.seed() + workload.id().hashCode());
+        return new Keys(ownEntries(), plan.seed() + workload.id().hashCode());
+    }
+
+    private int ownEntries() {
+        return (int) Math.max(1, plan.shareOf(plan.count(), thread));
     }
 
     @FunctionalInterface
@@ -122,7 +125,7 @@ final class OperationGenerator {
 
     private void get(Operation step) {
         int item = any.getAsInt();
-        model.get(step, item, item % load.threads() == thread);
+        model.get(step, item, item % plan.threads() == thread);
     }
 
     private void put(Operation step) {
@@ -130,6 +133,6 @@ final class OperationGenerator {
     }
 
     private int own(int index) {
-        return index * load.threads() + thread;
+        return index * plan.threads() + thread;
     }
 }

@@ -1,4 +1,4 @@
-package kvstore.bench.memory;
+package kvstore.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

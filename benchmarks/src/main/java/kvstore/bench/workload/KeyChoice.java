@@ -1,8 +1,7 @@
-package kvstore.bench.compare;
+package kvstore.bench.workload;
 
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
-import kvstore.bench.workload.Workload;
 import org.apache.commons.rng.sampling.distribution.DiscreteSampler;
 import org.apache.commons.rng.sampling.distribution.RejectionInversionZipfSampler;
 

@@ -1,4 +1,4 @@
-package kvstore.bench.memory;
+package kvstore.bench.report;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,9 +12,6 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import kvstore.bench.plot.TimePlot;
-import kvstore.bench.report.MarkdownPage;
-import kvstore.bench.report.Sample;
-import kvstore.bench.report.Table;
 
 /**
  * The time series of a long run, compared by thirds. The first third is the warm-up. Medians hide the sawtooth of garbage

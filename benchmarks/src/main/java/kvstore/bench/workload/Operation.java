@@ -1,16 +1,13 @@
-package kvstore.bench.compare;
+package kvstore.bench.workload;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import kvstore.Cursor;
-import kvstore.KeyRange;
-import kvstore.KeyValueStore;
-import kvstore.bench.workload.Keys;
+import kvstore.bench.store.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One benchmark operation. The {@link ReferenceModel} prepares it beforehand and checks its result afterwards; only
+ * One benchmark operation. A {@link KeyModel} prepares it beforehand and checks its result afterwards; only
  * {@link #run} is timed. Its arrays are reused.
  */
 final class Operation {
@@ -53,6 +50,11 @@ final class Operation {
     /** SCAN: the results, as alternating keys and values. */
     final List<byte[]> found = new ArrayList<>();
 
+    private final Subject.EntryConsumer collector = (foundKey, foundValue) -> {
+        found.add(foundKey);
+        found.add(foundValue);
+    };
+
     Operation(int valueBytes) {
         value = new byte[valueBytes];
     }
@@ -66,7 +68,7 @@ final class Operation {
         };
     }
 
-    void run(KeyValueStore store) throws IOException {
+    void run(Subject store) throws IOException {
         switch (kind) {
             case GET -> answer = store.get(key);
             case PUT -> store.put(key, value);
@@ -75,16 +77,9 @@ final class Operation {
                 answer = store.get(key);
                 store.put(key, value);
             }
-            case SCAN -> scan(store);
-        }
-    }
-
-    private void scan(KeyValueStore store) throws IOException {
-        found.clear();
-        try (Cursor cursor = store.scan(KeyRange.of(key, null))) {
-            for (int entries = 0; entries < limit && cursor.next(); entries++) {
-                found.add(cursor.key());
-                found.add(cursor.value());
+            case SCAN -> {
+                found.clear();
+                store.scan(key, limit, collector);
             }
         }
     }

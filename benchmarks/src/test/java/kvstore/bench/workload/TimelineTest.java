@@ -1,4 +1,4 @@
-package kvstore.bench.compare;
+package kvstore.bench.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

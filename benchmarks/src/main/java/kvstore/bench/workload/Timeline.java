@@ -1,4 +1,4 @@
-package kvstore.bench.compare;
+package kvstore.bench.workload;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package kvstore.bench.compare;
+package kvstore.bench.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,11 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.Durability;
-import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.bench.workload.Keys;
-import kvstore.bench.workload.Workload;
+import kvstore.bench.store.Subject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,24 +16,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReferenceModelTest {
     private static final int ENTRIES = 100;
-    private static final LoadSettings LOAD =
-            new LoadSettings(List.of(Workload.FILLRANDOM), ENTRIES, 20, 1, 0, KeyChoice.USUAL, 7);
+    private static final Plan PLAN = new Plan(List.of(), ENTRIES, 20, 1, 0, 0, 0, 7);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
     private Path directory;
 
-    private final ReferenceModel model = new ReferenceModel(LOAD, 10);
-    private final Keys keys = new Keys(ENTRIES + 10, LOAD.seed());
+    private final ReferenceModel model = new ReferenceModel(PLAN, 10);
+    private final Keys keys = new Keys(ENTRIES + 10, PLAN.seed());
     private final Operation step = new Operation(20);
 
     @SuppressWarnings("NullAway.Init")
-    private KeyValueStore store;
+    private Subject store;
 
     @BeforeEach
     void open() throws IOException {
-        store = StorageEngine.named("map")
-                .open(directory, StoreOptions.defaults().withDurability(Durability.OS));
+        store = Subject.of(StorageEngine.named("map")
+                .open(directory, StoreOptions.defaults().withDurability(Durability.OS)));
         for (int item = 0; item < ENTRIES; item++) {
             model.put(step, item);
             assertThat(run()).isTrue();
@@ -115,17 +112,14 @@ class ReferenceModelTest {
     }
 
     @Test
-    void theNextProcessKnowsTheSame() throws IOException {
+    void scanNoticesAWrongValueAndAResurrectedKey() throws IOException {
         model.delete(step, 3);
-        assertThat(run()).isTrue();
-        assertThat(model.insert(step, 0)).isTrue();
-        assertThat(run()).isTrue();
-        Path file = directory.resolve("model");
+        assertThat(model.isRight(step)).isTrue(); // without running it
+        store.put(key(4), new byte[20]);
 
-        model.save(file);
-
-        assertThat(ReferenceModel.load(LOAD, file).wrongEntries(store)).isZero();
-        assertThat(ReferenceModel.load(LOAD, file).liveEntries()).isEqualTo(ENTRIES);
+        assertThat(model.wrongEntries(store))
+                .as("each by a get and by the scan")
+                .isEqualTo(4);
     }
 
     private boolean run() throws IOException {

@@ -1,0 +1,99 @@
+package kvstore.bench.compare;
+
+import kvstore.bench.compare.ComparisonResult.Entrant;
+import kvstore.bench.compare.TradeOff.Topic;
+import kvstore.bench.compare.TrendMetric.Count;
+
+/**
+ * The class of a contender that is responsible for a topic, and the chapter that explains it. This is knowledge about the
+ * design, not a measurement.
+ *
+ * @param page the beginning of the chapter's path in {@code docs}, such as {@code week2/01} or {@code week2/own-lsm}
+ */
+record Cause(String className, String page) {
+    private static final Cause COMPRESSION = new Cause("BlockCodec", "week3/02");
+    private static final Cause CACHE = new Cause("BlockCache", "week3/03");
+    private static final Cause FSYNC_BUDGET = new Cause("GroupCommit", "week1/fsync-budget");
+
+    /** @param metric the evidence for the finding */
+    static Cause of(Baselines.Pair pair, Topic topic, TrendMetric metric, boolean gain) {
+        Entrant own = pair.contender();
+        Entrant base = pair.baseline();
+        if (own.remote() || base.remote()) {
+            return new Cause("KvClient", "week4/tuned-02");
+        }
+        if (own.engine().equals(base.engine()) && own.isLearners() == base.isLearners()) {
+            return ofSetting(own, base);
+        }
+        boolean sharesFsyncs = metric == Count.FSYNCS && own.week() == base.week();
+        if (sharesFsyncs && !own.isOwnDesign()) {
+            return own.isSimple() ? FSYNC_BUDGET : new Cause("Committer", "week1/04");
+        }
+        boolean compresses =
+                own.engine().equals("leveled") && !own.compression().equals("none");
+        if (compresses && gain && base.week() == 3 && (topic == Topic.SPACE || metric == Count.WRITTEN)) {
+            return COMPRESSION;
+        }
+        return of(own.engine(), topic);
+    }
+
+    private static Cause ofSetting(Entrant own, Entrant base) {
+        if (own.filterBitsPerKey() != base.filterBitsPerKey()) {
+            return new Cause("BloomFilter", "week3/tuned-01");
+        } else if (!own.compression().equals(base.compression())) {
+            return COMPRESSION;
+        } else if (!own.compaction().equals(base.compaction())) {
+            return new Cause("TieredPicker", "week3/tuned-05");
+        } else if (own.cacheBytes() != base.cacheBytes()) {
+            return CACHE;
+        }
+        return of(own.engine(), Topic.RECOVERY); // the size of the memtable decides when the log is emptied
+    }
+
+    static Cause of(String engine, Topic topic) {
+        return switch (engine) {
+            case "own-map" -> new Cause("OwnMap", "week1/own-map");
+            case "own-lsm" -> new Cause("OwnLsm", "week2/own-lsm");
+            case "simple-map" -> new Cause("SimpleMap", "week1/03");
+            case "simple-lsm", "simple-leveled" -> ofSimpleTree(topic, engine.equals("simple-leveled"));
+            case "map" ->
+                switch (topic) {
+                    case MEMORY, GETS, SCANS -> new Cause("VersionedMap", "week1/05");
+                    case RECOVERY, WRITES, SPACE -> new Cause("LogRewrite", "week1/05");
+                };
+            default -> ofTunedTree(topic, engine.equals("leveled"));
+        };
+    }
+
+    private static Cause ofSimpleTree(Topic topic, boolean levels) {
+        return switch (topic) {
+            case MEMORY -> new Cause("SSTable", "week2/01");
+            case RECOVERY -> new Cause("SimpleLsm", "week2/03");
+            case GETS -> levels ? new Cause("Version", "week3/05") : new Cause("TableStack", "week2/03");
+            case SCANS -> levels ? new Cause("Version", "week3/05") : new Cause("MergeIterator", "week2/04");
+            case WRITES ->
+                levels ? new Cause("CompactionPolicy", "week3/write-budget") : new Cause("SimpleLsm", "week2/03");
+            case SPACE -> levels ? new Cause("LeveledTables", "week3/05") : new Cause("TableStack", "week2/03");
+        };
+    }
+
+    private static Cause ofTunedTree(Topic topic, boolean levels) {
+        return switch (topic) {
+            case MEMORY -> levels ? CACHE : new Cause("SparseIndex", "week2/tuned-01");
+            case RECOVERY -> new Cause("LsmRecovery", "week2/tuned-03");
+            case GETS -> levels ? new Cause("Levels", "week3/tuned-05") : new Cause("SsTable", "week2/tuned-01");
+            case SCANS -> levels ? new Cause("Levels", "week3/tuned-05") : new Cause("MergingCursor", "week2/tuned-04");
+            case WRITES, SPACE ->
+                levels ? new Cause("LeveledPicker", "week3/tuned-05") : new Cause("Flusher", "week2/tuned-03");
+        };
+    }
+
+    /** Returns text such as {@code SSTable, chapter 2.1}, {@code Flusher, tuned 2.3} or {@code OwnLsm, own-lsm}. */
+    @Override
+    public String toString() {
+        return className + ", "
+                + page.replaceFirst("week(.)/0", "chapter $1.")
+                        .replaceFirst("week(.)/tuned-0", "tuned $1.")
+                        .replaceFirst("week./(.*)", "$1");
+    }
+}

@@ -1,0 +1,41 @@
+package kvstore.bench.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CauseTest {
+    private static final Path ROOT = Path.of("..");
+
+    /** Reads the causes from the source, so that none is left out. */
+    static Stream<Cause> all() throws IOException {
+        return Pattern.compile("new Cause\\(\"(\\w+)\", \"(.+?)\"\\)")
+                .matcher(Files.readString(Path.of("src/main/java/kvstore/bench/compare/Cause.java")))
+                .results()
+                .map(found -> new Cause(found.group(1), found.group(2)))
+                .distinct();
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void chapterExistsAndMentionsTheClass(Cause cause) throws IOException {
+        Path prefix = ROOT.resolve("docs").resolve(cause.page());
+        try (var pages = Files.newDirectoryStream(prefix.getParent(), prefix.getFileName() + "*.md")) {
+            assertThat(Files.readString(pages.iterator().next()).contains(cause.className()))
+                    .isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"week2/01, chapter 2.1", "week3/tuned-05, tuned 3.5", "week2/own-lsm, own-lsm"})
+    void chapterIsPrintedBriefly(String page, String printed) {
+        assertThat(new Cause("Class", page)).hasToString("Class, " + printed);
+    }
+}
