@@ -18,6 +18,7 @@ import java.util.logging.StreamHandler;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.Member;
@@ -221,6 +222,7 @@ class ClusterStoreCommandsIT {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         StreamHandler warnings = new StreamHandler(log, new SimpleFormatter());
         warnings.setLevel(Level.WARNING);
+        NodeIdentity.read(home, RealDisk.instance()).withFormat(1).write(home, RealDisk.instance());
         Logger.getLogger("").addHandler(warnings);
         try (ClusterNode upgraded = ClusterNode.start(home, StoreOptions.defaults())) {
             Run run = run().variable("KV_CONNECT", upgraded.address());
@@ -232,8 +234,9 @@ class ClusterStoreCommandsIT {
             assertThat(run.output()).contains("the rollback to 0.7.0 ends").doesNotContain("0.7.0 or later");
             Eventually.isTrue(() -> {
                 warnings.flush();
-                return log.toString(Charset.defaultCharset()).contains("which ends the rollback");
+                return log.toString(Charset.defaultCharset()).contains("is now 9, which ends the rollback");
             });
+            assertThat(log.toString(Charset.defaultCharset())).containsOnlyOnce("ends the rollback");
         } finally {
             Logger.getLogger("").removeHandler(warnings);
         }

@@ -39,7 +39,7 @@ final class DirectoryFormat {
             NodeIdentity raised = identity.withFormat(format);
             raised.write(directory, disk);
             identity = raised;
-            if (!isNew) {
+            if (!isNew && ClusterVersion.isNewest(applied)) {
                 LOG.warn(
                         "the cluster version is now {}, which ends the rollback: {} needs release {} or later",
                         ClusterVersion.of(applied),
