@@ -128,7 +128,9 @@ public final class CompareCommand extends Subcommand {
             description =
                     "Weeks or engines to compare, as in 'week1 week2' or 'week3 leveled'; by default weeks 1 to 3. With --mine, your"
                             + " versions are added. An engine may have settings, as in leveled:filter=0:compression=none; "
-                            + Contenders.SETTINGS + ".")
+                            + Contenders.SETTINGS
+                            + ". Weeks 4 to 10, as in 'week4 week6 week7 week9', run as processes under faults; they take"
+                            + " only --mine, --in and --json.")
     List<String> arguments = new ArrayList<>();
 
     @Option(names = "--engines", split = ",", paramLabel = "NAME", description = "The same, separated by commas.")

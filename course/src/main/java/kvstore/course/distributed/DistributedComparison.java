@@ -147,6 +147,9 @@ public final class DistributedComparison {
             throws IOException, InterruptedException {
         boolean isMine = program.copy() != null;
         WeekResult result = new WeekResult((isMine ? "my-" : "") + week);
+        if (!context.environment().terminals().err()) { // a log has no progress bar
+            context.note("measuring " + result.name);
+        }
         Servers servers = new Servers(week, scratch.resolve(week.toString()), program, context.environment());
         try (Closeable _ = AtExit.closing(servers)) {
             try {

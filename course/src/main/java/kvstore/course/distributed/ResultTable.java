@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
+import kvstore.bench.report.Estimate;
 import kvstore.bench.report.Sample;
 import kvstore.course.distributed.Ledger.Loss;
 import kvstore.course.distributed.WeekResult.Fault;
@@ -19,8 +20,8 @@ final class ResultTable {
     private static final String UNKNOWN = "–";
 
     private static final String LEGEND = """
-            Values have %d bytes. Times: median and spread of %d rounds, or of %d faults.
-            Messages include the client's request and reply, and any heartbeats.
+            Values have %d bytes. Messages include requests, replies and heartbeats.
+            Times: the median of %d rounds or %d faults, and the largest deviation from it.
             A lost write was acknowledged, but was not read back after the repair.
             Needs an operator: a write failed for %d seconds. A dash: not measured.
             """.formatted(
@@ -101,10 +102,9 @@ final class ResultTable {
     }
 
     private static String estimate(List<Double> rounds) {
-        Sample sample = Sample.of(rounds, value -> value);
         return rounds.isEmpty()
                 ? UNKNOWN
-                : number("%,.0f", sample.median().orElseThrow()) + number(" ±%,.0f", sample.halfRange());
+                : Estimate.of(Sample.of(rounds, value -> value)).toString();
     }
 
     private static String loss(@Nullable Loss loss) {

@@ -145,7 +145,7 @@ class CompareWeeksIT {
 
             kv.toHandle().destroy(); // SIGTERM runs the same shutdown hooks as Ctrl-C
 
-            assertThat(kv.getInputStream()).isEmpty();
+            assertThat(kv.getInputStream()).hasContent("measuring week6");
             kv.waitFor();
             assertThat(servers).noneMatch(ProcessHandle::isAlive);
             assertThat(scratch).isEmptyDirectory();
@@ -163,7 +163,7 @@ class CompareWeeksIT {
     private int compare(String... arguments) {
         int status = run.kv(Stream.concat(Stream.of("compare", "--in=" + scratch), Stream.of(arguments))
                 .toArray(String[]::new));
-        System.out.print(run.output());
+        System.out.print(run.output()); // the whole table, for a failing test
         assertThat(scratch).isEmptyDirectory();
         assertThat(ProcessHandle.current().children().filter(ProcessHandle::isAlive))
                 .isSubsetOf(unrelated);
