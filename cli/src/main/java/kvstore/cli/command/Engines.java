@@ -2,6 +2,7 @@ package kvstore.cli.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -84,9 +85,11 @@ public final class Engines {
     /** Lists the engines by week, each with its module, for {@code --help} and {@code --version}. */
     public static List<String> table() {
         String row = "%-9s %-26s %s";
-        List<String> lines = new ArrayList<>(List.of(row.formatted("Engines:", "the course's", "production")));
+        List<String> lines =
+                new ArrayList<>(List.of(String.format(Locale.ROOT, row, "Engines:", "the course's", "production")));
         for (StorageEngine engine : simple()) {
-            lines.add(row.formatted("  Week " + engine.week(), withModule(engine), withModule(tunedOf(engine))));
+            lines.add(String.format(
+                    Locale.ROOT, row, "  Week " + engine.week(), withModule(engine), withModule(tunedOf(engine))));
         }
         return lines;
     }
