@@ -19,13 +19,18 @@ final class ResultTable {
     private static final int WEEKS_PER_TABLE = 4;
     private static final String UNKNOWN = "–";
 
-    private static final String LEGEND = """
+    private static final String LEGEND = String.format(
+            Locale.ROOT,
+            """
             Values have %d bytes. Messages include requests, replies and heartbeats.
             Times: the median of %d rounds or %d faults, and the largest deviation from it.
             A lost write was acknowledged, but was not read back after the repair.
             Needs an operator: a write failed for %d seconds. A dash: not measured.
-            """.formatted(
-            Ledger.VALUE_BYTES, Experiment.ROUNDS, Experiment.FAULT_ROUNDS, Experiment.OUTAGE_TIMEOUT.toSeconds());
+            """,
+            Ledger.VALUE_BYTES,
+            Experiment.ROUNDS,
+            Experiment.FAULT_ROUNDS,
+            Experiment.OUTAGE_TIMEOUT.toSeconds());
 
     private final List<WeekResult> weeks;
     private final UnaryOperator<String> style;
@@ -79,7 +84,8 @@ final class ResultTable {
 
     /** Appends a row. A cell that is too wide moves its last word to a second line. */
     private void row(String label, Function<WeekResult, String> cell) {
-        StringBuilder first = new StringBuilder(String.format("%-" + LABEL_WIDTH + "s", style.apply(label)));
+        StringBuilder first =
+                new StringBuilder(String.format(Locale.ROOT, "%-" + LABEL_WIDTH + "s", style.apply(label)));
         StringBuilder second = new StringBuilder(" ".repeat(LABEL_WIDTH));
         for (WeekResult week : weeks) {
             String words = style.apply(cell.apply(week));
@@ -94,7 +100,7 @@ final class ResultTable {
     }
 
     private static String aligned(String cell) {
-        return String.format(" %" + CELL_WIDTH + "s", cell);
+        return String.format(Locale.ROOT, " %" + CELL_WIDTH + "s", cell);
     }
 
     private static String number(String format, @Nullable Number value) {
