@@ -77,7 +77,7 @@ class IgnoredFlagsTest {
                             + "|learn export|learn hint|learn solution|learn start|learn status|quiz|service"
                             + "|service restart|site",
                     ""),
-            entry("bench publish|bench render|bench sizes" + "|crash-lab replication|simulate hashing", ""));
+            entry("bench publish|bench render|bench sizes|crash-lab replication|simulate hashing", ""));
 
     @TempDir
     private Path directory;

@@ -10,7 +10,7 @@ import kvstore.bench.report.Estimate;
 /** The counts and then the measurements at one size, with a column for each contender. Four fit into 80 columns. */
 record SummaryTable(ComparisonResult outcome, int size, UnaryOperator<String> spelling) {
     private static final int LABEL_COLUMNS = 24;
-    private static final int CELL_COLUMNS = 14;
+    private static final int CELL_COLUMNS = 13;
     private static final int VALUE_COLUMNS = 7;
     private static final int MAX_CONTENDERS = (ComparisonText.COLUMNS - LABEL_COLUMNS) / CELL_COLUMNS;
 
