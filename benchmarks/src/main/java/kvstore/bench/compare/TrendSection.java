@@ -22,8 +22,8 @@ record TrendSection(ComparisonResult outcome) {
         for (TradeOff tradeOff : TradeOff.of(outcome)) {
             page.paragraph("**" + tradeOff.title() + "**");
             page.list(tradeOff.findings().stream()
-                    .map(finding -> "%s: %s, %s; %s"
-                            .formatted(finding.kind(), finding.topic(), finding.evidence(), finding.cause()))
+                    .map(finding -> finding.kind() + ": " + finding.topic() + ", " + finding.evidence() + "; "
+                            + finding.cause())
                     .toList());
         }
         page.paragraph(TradeOff.LEGEND + " Lower is better in every row.");

@@ -35,15 +35,9 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
                 || fast.value().doubleValue() <= SAME * slow.value().doubleValue()) {
             return other + " and " + base + " cannot be told apart.";
         }
-        return "%s %s %s %s than %s%s%s."
-                .formatted(
-                        other,
-                        ReportLabels.verb(figure),
-                        fast.times(slow).orElse("much"),
-                        faster ? "faster" : "slower",
-                        base,
-                        own.error().isEmpty() || baseline.error().isEmpty() ? " in one run" : "",
-                        reason(faster));
+        return other + " " + ReportLabels.verb(figure) + " " + fast.times(slow).orElse("much")
+                + (faster ? " faster than " : " slower than ") + base
+                + (own.error().isEmpty() || baseline.error().isEmpty() ? " in one run" : "") + reason(faster) + ".";
     }
 
     private String reason(boolean faster) {

@@ -133,7 +133,7 @@ public final class CompareCommand extends Subcommand {
                             + " only --mine, --in and --json.")
     List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--engines", split = ",", paramLabel = "NAME", description = "The same, separated by commas.")
+    @Option(names = "--engines", split = ",", paramLabel = "NAME", description = "The engines, separated by commas.")
     String @Nullable [] engines;
 
     @Option(
