@@ -111,11 +111,30 @@ class EtcdRestoreIT {
     }
 
     @Test
-    void allKeysReturnWithoutAPrefixUnlessTheyAreLeftOut() {
+    void releasedLockDoesNotReturnAlthoughItsLeaseLives() {
+        put("/lock/1", "", 1);
+        put("/lock/2", "", 2);
+        succeeds("backup", backups);
+        var _ = KVGrpc.newBlockingStub(channel)
+                .deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("/lock/1"))
+                        .build());
+
+        succeeds("restore", backups, "--prefix", "/lock/");
+
+        assertThat(keys()).containsExactly("/lock/2= 2");
+        assertThat(run.output()).contains("API: 0 entries restored; 1 entry already present", "1 entry expired");
+    }
+
+    @Test
+    void allKeysReturnOnlyIfTheyAreAskedFor() {
+        assertThat(run.kv("restore", backups, "--yes")).isEqualTo(2);
+        assertThat(run.errors()).contains("nothing was restored", "--with-etcd", "--without-etcd");
+        assertThat(run.kv("restore", backups, "--with-etcd", "--without-etcd")).isEqualTo(2);
         succeeds("restore", backups, "--without-etcd");
         assertThat(keys()).isEmpty();
 
-        succeeds("restore", backups);
+        succeeds("restore", backups, "--with-etcd");
         assertThat(keys()).hasSize(5);
     }
 

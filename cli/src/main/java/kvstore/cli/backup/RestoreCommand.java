@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "With --data, creates the first node of a new cluster in that directory.",
             "With neither, writes the keys that are missing from a running cluster and leaves",
             "existing and expired keys alone. For another cluster's backup, name its manifest.",
-            "Keys of the etcd API are written through a node's etcd port.",
+            "Keys of the etcd API need --prefix or --with-etcd, and a node's etcd port.",
             "",
             "Examples:",
             "  kv restore /backups/shop --into-empty --connect 10.0.0.1:7401",
@@ -79,6 +79,9 @@ public final class RestoreCommand extends Subcommand {
             description = "Restore everything into a running cluster that has never had keys. It serves no clients"
                     + " until the restore is complete.")
     boolean intoEmpty;
+
+    @Option(names = "--with-etcd", description = "Restore all missing keys of the etcd API too, without a --prefix.")
+    boolean withEtcd;
 
     @Option(names = "--without-etcd", description = "Leave out the keys of the etcd API; for missing keys or --prefix.")
     boolean withoutEtcd;
@@ -115,6 +118,9 @@ public final class RestoreCommand extends Subcommand {
         if (directory.isEmpty()) {
             throw new IllegalArgumentException("restore needs the location of a backup: kv restore DIR");
         }
+        if (withEtcd && withoutEtcd) {
+            throw new IllegalArgumentException("give either --with-etcd or --without-etcd");
+        }
         KeyRange range = prefixBytes().isEmpty()
                 ? KeyRange.all()
                 : KeyRange.prefix(prefixBytes().toByteArray());
@@ -148,7 +154,7 @@ public final class RestoreCommand extends Subcommand {
     }
 
     private int abandon() throws IOException, InterruptedException {
-        if (!directory.isEmpty() || intoEmpty || prefix != null || acceptsLoss || noCerts || withoutEtcd) {
+        if (!directory.isEmpty() || intoEmpty || prefix != null || acceptsLoss || noCerts || withEtcd || withoutEtcd) {
             throw new IllegalArgumentException(
                     "--abandon takes no backup; use: kv restore --abandon --connect ADDRESS");
         }
@@ -287,6 +293,11 @@ public final class RestoreCommand extends Subcommand {
         context.note("kv: restoring " + backup.name()
                 + (backup.cluster().equals(id) ? "" : ", a backup of another cluster (" + backup.cluster() + ")"));
         Optional<MissingKeys> etcd = etcdKeys(backup, scratch);
+        if (etcd.isPresent() && prefixBytes().isEmpty() && !withEtcd) {
+            throw new IllegalArgumentException("nothing was restored, because the backup also has keys of the etcd API,"
+                    + " whose clients would act on each that returns, such as a deleted Kubernetes object; add"
+                    + " --without-etcd, --with-etcd or --prefix");
+        }
         String etcdUrl = etcd.isPresent() ? etcdUrl(reached, nodes) : "";
         if (prefixBytes().isEmpty()
                 && !confirmation.isGiven(

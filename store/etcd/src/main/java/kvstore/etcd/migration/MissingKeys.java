@@ -33,7 +33,8 @@ import kvstore.production.backup.StoredBackup;
 /**
  * The etcd keys with a prefix in a backup, of which a running cluster gets the missing ones. They are written through
  * its etcd API, with pipelined put-if-absent transactions, so each has a new revision and reaches the watches. A key
- * keeps its lease, and counts as expired if that has ended.
+ * keeps its lease, and counts as expired if that has ended. So does the key of a released lock or election: its former
+ * owner may keep the lease alive, and would never delete the key again.
  *
  * @param prefix empty for all keys
  * @param scratch a directory for small temporary files
@@ -102,11 +103,13 @@ public record MissingKeys(StoredBackup backup, ByteString prefix, Path scratch, 
                     .setKey(pair.getKey())
                     .setTarget(Compare.CompareTarget.CREATE)
                     .setCreateRevision(0);
-            request.addSuccessBuilder()
-                    .getRequestPutBuilder()
-                    .setKey(pair.getKey())
-                    .setValue(pair.getValue())
-                    .setLease(pair.getLease());
+            if (!isContender(pair)) {
+                request.addSuccessBuilder()
+                        .getRequestPutBuilder()
+                        .setKey(pair.getKey())
+                        .setValue(pair.getValue())
+                        .setLease(pair.getLease());
+            }
             int bytes = pair.getSerializedSize();
             inFlight.add(new Sent(
                     cluster.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS).txn(request.build()), bytes));
@@ -114,6 +117,12 @@ public record MissingKeys(StoredBackup backup, ByteString prefix, Path scratch, 
             while (inFlight.size() >= MAX_IN_FLIGHT || inFlightBytes > MAX_IN_FLIGHT_BYTES) {
                 awaitOldest();
             }
+        }
+
+        /** The locks and elections of etcd and of its clients name a key after its lease. */
+        private static boolean isContender(KeyValue pair) {
+            return pair.getLease() != 0
+                    && pair.getKey().endsWith(ByteString.copyFromUtf8("/" + Long.toString(pair.getLease(), 16)));
         }
 
         MissingEntries.Result finish() throws IOException {
@@ -127,10 +136,13 @@ public record MissingKeys(StoredBackup backup, ByteString prefix, Path scratch, 
             Sent oldest = inFlight.remove();
             inFlightBytes -= oldest.bytes;
             try {
-                if (oldest.response.get().getSucceeded()) {
+                TxnResponse response = oldest.response.get();
+                if (!response.getSucceeded()) {
+                    present++;
+                } else if (response.getResponsesCount() > 0) {
                     put++;
                 } else {
-                    present++;
+                    expired++;
                 }
             } catch (ExecutionException e) {
                 Status status = Status.fromThrowable(e);
