@@ -12,6 +12,7 @@ import kvstore.net.Audit;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.RefusedException;
+import kvstore.net.link.BasicLogin;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.GrpcHttpPort;
 import kvstore.net.v1.Failure.Reason;
@@ -87,16 +88,26 @@ final class Access {
         }
     }
 
-    /** Checks a password, and returns the token. */
-    String authenticate(Caller caller, AuthenticateRequest request) {
+    /** Checks a password. */
+    void authenticate(Caller caller, AuthenticateRequest request) {
         if (!isEnabledFor(caller)) {
             throw EtcdError.AUTHENTICATION_DISABLED.exception();
         }
         try {
             var _ = rightsOf(caller.withPassword(request.getName(), request.getPassword()));
-            return tokens.orElseThrow().issue(request.getName(), request.getPassword());
         } catch (EtcdException e) {
             throw e.is(EtcdError.INVALID_TOKEN) ? EtcdError.AUTHENTICATION_FAILED.exception() : e;
         }
+    }
+
+    /**
+     * Returns the token for {@linkplain #authenticate checked} credentials.
+     *
+     * @param isSigned false while an older node would reject a signed one
+     */
+    String tokenFor(AuthenticateRequest request, boolean isSigned) {
+        return isSigned
+                ? tokens.orElseThrow().issue(request.getName(), request.getPassword())
+                : BasicLogin.header(request.getName(), request.getPassword());
     }
 }

@@ -86,12 +86,14 @@ final class AdminService {
                         .setHeader(header())
                         .setEnabled(Access.isEnabledFor(call.caller()))
                         .build()));
-        methods.unary(
-                AuthGrpc.getAuthenticateMethod(),
-                (request, call) -> CompletableFuture.completedFuture(AuthenticateResponse.newBuilder()
-                        .setHeader(header())
-                        .setToken(methods.access().authenticate(call.caller(), request))
-                        .build()));
+        methods.unary(AuthGrpc.getAuthenticateMethod(), (request, call) -> {
+            methods.access().authenticate(call.caller(), request);
+            return urls.allAcceptSignedTokens()
+                    .thenApply(isSigned -> AuthenticateResponse.newBuilder()
+                            .setHeader(header())
+                            .setToken(methods.access().tokenFor(request, isSigned))
+                            .build());
+        });
     }
 
     /** Every response has the revision, which must not decrease at a restart. */

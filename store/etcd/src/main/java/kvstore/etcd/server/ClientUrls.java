@@ -2,6 +2,7 @@ package kvstore.etcd.server;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -10,9 +11,10 @@ import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Address;
+import kvstore.net.link.SoftwareVersion;
 
 /**
- * A cache of the members' client URLs, which are not part of the replicated membership.
+ * A cache of the members' client URLs, and of the releases behind them. Neither is part of the replicated membership.
  *
  * <p>Health checks skip a member without a URL. An unreachable member whose URL is unknown is therefore listed with port
  * 0, where every connection fails. A guessed port could belong to a healthy member on the same host.
@@ -23,11 +25,19 @@ final class ClientUrls {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long DISCOVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The releases that may be members, and take only HTTP Basic credentials as a token. */
+    private static final Set<String> UNSIGNED_RELEASES = Set.of("0.7.0", "0.8.0");
+
     private final ExtensionHost host;
     private final Executor threads;
 
     /** The last known URL of each member, by ID; empty for one that responds, but does not serve etcd clients. */
     private final Map<String, String> urls = new ConcurrentHashMap<>();
+
+    /** The IDs of the members whose last known release rejects signed tokens. */
+    private final Set<String> unsigned = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean hasQueried;
 
     // Guarded by this.
     private CompletableFuture<?> refresh = CompletableFuture.completedFuture(true);
@@ -60,19 +70,48 @@ final class ClientUrls {
         return refresh.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS);
     }
 
-    /** Learns missing URLs while their members are still alive. Call periodically; blocks. */
+    /**
+     * Returns whether all members accept signed {@link Tokens}, as far as is known. Clients spread their calls over the
+     * nodes, and give up a watch whose token is rejected. Only the first answers wait for a query.
+     */
+    CompletableFuture<Boolean> allAcceptSignedTokens() {
+        CompletableFuture<?> query = refresh();
+        return hasQueried
+                ? CompletableFuture.completedFuture(!hasUnsignedMember())
+                : query.thenApply(_ -> !hasUnsignedMember());
+    }
+
+    private boolean hasUnsignedMember() {
+        return host.members().stream().map(Member::getId).anyMatch(unsigned::contains);
+    }
+
+    /** Learns missing URLs while their members are still alive, and the end of an upgrade. Call periodically; blocks. */
     void discover() {
         if (System.nanoTime() - discoveredNanos >= DISCOVERY_NANOS
-                && host.members().stream()
-                        .anyMatch(
-                                member -> urls.getOrDefault(member.getId(), "").isEmpty())) {
+                && (hasUnsignedMember()
+                        || host.members().stream()
+                                .anyMatch(member ->
+                                        urls.getOrDefault(member.getId(), "").isEmpty()))) {
             query();
             discoveredNanos = System.nanoTime();
         }
     }
 
     private void query() {
-        Map<String, NodeStatus> statuses = host.statuses(status -> urls.put(status.getNode(), status.getEtcdUrl()));
+        Map<String, NodeStatus> statuses = host.statuses(this::note);
         urls.entrySet().removeIf(url -> url.getValue().isEmpty() && !statuses.containsKey(url.getKey()));
+        hasQueried = true;
+    }
+
+    void note(NodeStatus status) {
+        urls.put(status.getNode(), status.getEtcdUrl());
+        String release = status.getSoftware();
+        if (!status.getEtcdUrl().isEmpty()
+                && UNSIGNED_RELEASES.contains(release)
+                && !release.equals(SoftwareVersion.VERSION)) {
+            unsigned.add(status.getNode());
+        } else {
+            unsigned.remove(status.getNode());
+        }
     }
 }

@@ -27,6 +27,8 @@ import java.time.InstantSource;
 import java.util.List;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.requests.ExtensionHost;
+import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
@@ -200,6 +202,25 @@ class UsersIT {
 
             assertThatThrownBy(() -> cat.call(get("cat/1"))).hasMessageContaining("invalid auth token");
         }
+    }
+
+    @Test
+    void tokensAreSignedOnlyWhileNoOlderMemberServesEtcdClients() {
+        ExtensionHost host = cluster.node("n1").node().control().extension();
+        ClientUrls urls = new ClientUrls(host, query -> {});
+        NodeStatus current = cluster.node("n2").node().status();
+        NodeStatus older = current.toBuilder().setSoftware("0.7.0").build();
+
+        urls.note(older);
+        assertThat(urls.allAcceptSignedTokens().join()).isFalse();
+
+        urls.note(current);
+        urls.note(older.toBuilder().setNode("removed").build());
+        urls.note(older.toBuilder()
+                .setNode(cluster.node("n3").node().status().getNode())
+                .clearEtcdUrl()
+                .build());
+        assertThat(urls.allAcceptSignedTokens().join()).isTrue();
     }
 
     @Test
