@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import kvstore.Cursor;
 import kvstore.Durability;
@@ -71,8 +72,12 @@ public final class ClockReset {
 
     /** Returns how far the time recorded in a store is ahead of the machine's clock, or zero. Takes no lock. */
     public static Duration ahead(Path directory, StoreOptions options) throws IOException {
-        ClockFile file = ClockFile.read(options.disk(), directory.resolve(FileNames.CLOCK));
-        return ahead(file, options.timeSource().wallMillis());
+        return ahead(read(options.disk(), directory), options.timeSource().wallMillis());
+    }
+
+    private static ClockFile read(Disk disk, Path directory) throws IOException {
+        List<String> marks = disk.isDirectory(directory) ? ClockMarks.names(disk, directory) : List.of();
+        return ClockMarks.raise(ClockFile.read(disk, directory.resolve(FileNames.CLOCK)), marks);
     }
 
     /** Returns whether {@link #run} would change the store. Takes no lock. */
@@ -96,7 +101,7 @@ public final class ClockReset {
         Path path = directory.resolve(FileNames.CLOCK);
         try (KeyValueStore store =
                 engine.open(directory, options.withTimeSource(STOPPED).withDurability(Durability.SYNC))) {
-            ClockFile file = ClockFile.read(disk, path);
+            ClockFile file = read(disk, directory);
             long wallMillis = options.timeSource().wallMillis();
             long lagMillis = Math.max(0, Math.min(file.lagMillis(), wallMillis - file.millis() + file.aheadMillis()));
             Duration ahead = ahead(file, wallMillis).minusMillis(lagMillis);
@@ -115,7 +120,10 @@ public final class ClockReset {
                 return true;
             };
             long moved = ahead.isNegative() ? rewrite(store, move) : 0;
-            disk.delete(path);
+            ClockMarks.delete(disk, directory, ClockMarks.names(disk, directory));
+            if (disk.exists(path)) {
+                disk.delete(path);
+            }
             disk.forceDirectory(directory);
             moved += ahead.isNegative() ? 0 : rewrite(store, move);
             return new Result(ahead, deleted, moved);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,9 @@ public final class ReadOnlyStore extends ForwardingStore {
         if (files.isEmpty()) { // if only some files are missing, the engine names them
             throw new FileSystemException(directory.toString(), null, "is not a store: it has no STORE file");
         }
-        StoreOptions inMemory = options.withDisk(new OverlayDisk(disk, directory, files.keySet()))
+        List<String> names = new ArrayList<>(files.keySet());
+        names.addAll(ClockMarks.names(disk, directory)); // other readers may add more, which is no change of the data
+        StoreOptions inMemory = options.withDisk(new OverlayDisk(disk, directory, names))
                 .withDurability(Durability.SYNC) // needs no background thread and no flush on close
                 .withoutCompaction();
         KeyValueStore store;

@@ -2,6 +2,7 @@ package kvstore.directory;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kvstore.TimeSource;
 
@@ -106,12 +107,20 @@ final class StoreClock implements Closeable {
         if (source.equals(ClockReset.STOPPED)) {
             return new StoreClock(directory, source, ClockFile.NONE);
         }
-        ClockFile file = ClockFile.read(directory.disk(), directory.file(FileNames.CLOCK));
+        List<String> marks =
+                directory.mayHaveExpiringEntries() ? ClockMarks.names(directory.disk(), directory.path()) : List.of();
+        ClockFile file = ClockMarks.raise(ClockFile.read(directory.disk(), directory.file(FileNames.CLOCK)), marks);
         long left = Math.min(file.millis() + file.lagMillis() - source.wallMillis(), file.aheadMillis());
         if (left > 0) {
             source.sleep(left);
         }
         StoreClock clock = new StoreClock(directory, source, file);
+        if (!marks.isEmpty()) {
+            clock.bestEffort(() -> {
+                clock.write(file.millis(), file.aheadMillis());
+                ClockMarks.delete(directory.disk(), directory.path(), marks);
+            });
+        }
         clock.warnIfFarAhead(file.millis(), source.wallMillis());
         return clock;
     }
@@ -233,9 +242,15 @@ final class StoreClock implements Closeable {
                 lagging = !caughtUp;
                 long until = (caughtUp ? now : deadlineMillis + strideMillis) + AHEAD_MILLIS;
                 strideMillis = caughtUp ? AHEAD_MILLIS : 2 * strideMillis;
-                ahead = true;
-                bestEffort(() -> write(until, AHEAD_MILLIS));
-                promised = until;
+                if (source instanceof ClockMarks.Marking reader) {
+                    long exact = Math.min(until, now); // the next process need not wait for it
+                    bestEffort(() -> reader.mark(exact));
+                    promised = exact;
+                } else {
+                    ahead = true;
+                    bestEffort(() -> write(until, AHEAD_MILLIS));
+                    promised = until;
+                }
             }
         }
     }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
+import kvstore.StoreOptions;
 import kvstore.WrongEngineException;
 import kvstore.cli.observe.ObservedEngine;
 import kvstore.cli.store.RequiredEngine;
@@ -16,6 +17,7 @@ import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Output;
 import kvstore.cli.terminal.StoreFiles;
+import kvstore.directory.ClockMarks;
 import kvstore.directory.DataDirectory;
 import kvstore.io.Closing;
 import kvstore.net.ClusterStore;
@@ -118,14 +120,13 @@ public final class CommandContext {
 
     /** A learner's engine may write anywhere during recovery, so it opens its store normally, without compaction. */
     private KeyValueStore openReadOnly() throws IOException {
-        return flags.mine
-                ? reportTornTail(
-                        observedEngine()
-                                .open(
-                                        flags.directoryPath(),
-                                        flags.storeOptions().withoutCompaction()),
-                        "truncated")
-                : reportTornTail(observedEngine().openReadOnly(flags.directoryPath(), flags.storeOptions()), "ignored");
+        Path directory = flags.directoryPath();
+        StoreOptions options = flags.storeOptions();
+        if (flags.mine) {
+            return reportTornTail(observedEngine().open(directory, options.withoutCompaction()), "truncated");
+        }
+        StoreOptions reading = Files.isWritable(directory) ? ClockMarks.leftIn(directory, options) : options;
+        return reportTornTail(observedEngine().openReadOnly(directory, reading), "ignored");
     }
 
     private StorageEngine observedEngine() throws IOException {
