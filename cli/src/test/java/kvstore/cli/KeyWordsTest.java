@@ -2,7 +2,15 @@ package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import kvstore.cli.terminal.Environment;
+import kvstore.cli.terminal.Environment.Terminals;
+import kvstore.cli.terminal.StandardInput;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +94,43 @@ class KeyWordsTest {
 
         run.kv("get", "a");
         assertThat(run.output()).isEqualTo("piped");
+    }
+
+    @Test
+    void dashDoesNotSilentlyTakeThePlaceOfARedirectedFile() throws IOException {
+        run.kv("put", "a", "kept");
+
+        assertThat(putDashWithFileAt(0)).isEqualTo(2);
+
+        run.kv("get", "a");
+        assertThat(run.output()).isEqualTo("kept");
+    }
+
+    @Test
+    void dashIsStoredInALoopThatReadsAFile() throws IOException {
+        assertThat(putDashWithFileAt("a -\n".length())).isZero();
+
+        run.kv("get", "a");
+        assertThat(run.output()).isEqualTo("-");
+    }
+
+    private int putDashWithFileAt(int offset) throws IOException {
+        Path rows = Files.writeString(temporary.resolve("rows"), "a -\nb 2\n");
+        try (FileInputStream in = new FileInputStream(rows.toFile())) {
+            in.skipNBytes(offset);
+            Environment environment = new Environment(
+                    new StandardInput(in), OutputStream.nullOutputStream(), System.err, Map.of(), Terminals.none());
+            return Kv.run(environment, "--data", temporary.resolve("data").toString(), "put", "--", "a", "-");
+        }
+    }
+
+    @Test
+    void dashGetsANoteOnlyIfAPipeHoldsInput() {
+        assertThat(run.kv("put", "--", "a", "-")).isZero();
+        assertThat(run.errors()).isEmpty();
+
+        assertThat(run.input("piped").kv("put", "--", "a", "-")).isZero();
+        assertThat(run.errors()).contains("--stdin");
     }
 
     @Test

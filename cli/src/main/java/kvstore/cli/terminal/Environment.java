@@ -1,6 +1,5 @@
 package kvstore.cli.terminal;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -44,8 +43,7 @@ public record Environment(
     /** Returns the environment of this process. Its standard output is buffered, and must be flushed. */
     public static Environment ofProcess() {
         return new Environment(
-                // Buffered also because a bare FileInputStream queries its position, which fails on a pipe.
-                new BufferedInputStream(new FileInputStream(FileDescriptor.in)),
+                new StandardInput(new FileInputStream(FileDescriptor.in)),
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), OUTPUT_BUFFER_BYTES),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
                 System.getenv(),
