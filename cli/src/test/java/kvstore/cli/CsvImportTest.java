@@ -73,6 +73,15 @@ class CsvImportTest {
         assertThat(imported("key\tvalue\n" + rows)).isEqualTo(rows);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a\t\"say \"\"hi\"\"\"", "a\t\"Lee, Ann\"", "\"a\"\t\"1\""})
+    void truncatedTsvOfASpreadsheetIsNotTakenForOneWithoutQuotes(String row) {
+        assertThat(run.input("key\tvalue\n" + row + "\nb\t\"cut").kv("import", "-"))
+                .isEqualTo(2);
+
+        assertThat(run.errors()).contains("line 3", "the quotes are wrong", "--no-quotes", "nothing was imported");
+    }
+
     @Test
     void quoteThatMaySwallowRowsOfATsvIsAmbiguous() {
         String rows = "a\t\"Night\nb\tDay\nc\t12\"\n";

@@ -37,6 +37,9 @@ public final class CsvEntries implements EntrySource {
     /** Spreadsheets write tab-separated text with the quotes of CSV, but awk, cut and database shells without them. */
     private boolean mayLackQuotes;
 
+    /** After such a row, a stray quote may as well mean that a spreadsheet's file was cut short or edited. */
+    private boolean wasQuotedLikeCsv;
+
     private long linesAbove;
     private long dataRows;
 
@@ -101,6 +104,7 @@ public final class CsvEntries implements EntrySource {
                             + " further rows; --no-quotes reads quotes as text, and --quotes reads one cell");
                 }
                 if (row.filled() > 0) {
+                    wasQuotedLikeCsv = wasQuotedLikeCsv || (mayLackQuotes && row.isQuotedLikeCsv());
                     return row;
                 }
             }
@@ -113,7 +117,9 @@ public final class CsvEntries implements EntrySource {
             }
             String message = "the quotes are wrong here, or a cell is too long; a quote within a cell is written twice,"
                     + " --no-quotes reads quotes as text, and the output of 'kv scan' needs --format lines";
-            throw mayLackQuotes ? new StrayQuoteException(message, e) : new IllegalArgumentException(message, e);
+            throw mayLackQuotes && !wasQuotedLikeCsv
+                    ? new StrayQuoteException(message, e)
+                    : new IllegalArgumentException(message, e);
         }
     }
 

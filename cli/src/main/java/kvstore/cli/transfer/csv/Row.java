@@ -15,6 +15,7 @@ import kvstore.Limits;
 
 /** The cells of a row. Spaces within quotes are always data, so the row records which cells were quoted. */
 record Row(List<String> cells, BitSet quoted) {
+    private static final Pattern SPECIAL = Pattern.compile("[\",\t\r\n]");
     private static final Pattern RULE = Pattern.compile("(:?-+:?)?");
 
     Row() {
@@ -48,6 +49,13 @@ record Row(List<String> cells, BitSet quoted) {
             }
         }
         return false;
+    }
+
+    /** Returns whether the row is quoted as a CSV writer does it: every cell, or one that has a special character. */
+    boolean isQuotedLikeCsv() {
+        return quoted.cardinality() == size()
+                || quoted.stream()
+                        .anyMatch(column -> SPECIAL.matcher(cells.get(column)).find());
     }
 
     boolean beginsWithSpace(int column) {
