@@ -162,7 +162,7 @@ class LayersIT {
             .whereLayer("benchmarks")
             .mayOnlyBeAccessedByLayers("course")
             .whereLayer("benchmarks")
-            .mayOnlyAccessLayers("api", "io", "codec")
+            .mayOnlyAccessLayers("api", "io", "codec", "directory")
             .whereLayer("lab")
             .mayOnlyBeAccessedByLayers("course")
             .whereLayer("lab")
@@ -244,6 +244,7 @@ class LayersIT {
             .whereLayer("directory")
             .mayOnlyBeAccessedByLayers(
                     "simple",
+                    "benchmarks",
                     "lab",
                     "replication",
                     "cluster",
