@@ -55,11 +55,8 @@ public final class StartShell {
         BufferedReader in = new BufferedReader(new InputStreamReader(input, ISO_8859_1));
         boolean succeeded = true;
         out.println(HELP);
-        while (true) {
-            String line = in.readLine();
-            if (line == null || line.strip().equalsIgnoreCase("QUIT")) {
-                return succeeded;
-            }
+        String line;
+        while ((line = in.readLine()) != null && !line.strip().equalsIgnoreCase("QUIT")) {
             try {
                 execute(words(line), store, out);
             } catch (IOException | IllegalArgumentException e) {
@@ -67,6 +64,7 @@ public final class StartShell {
                 succeeded = false;
             }
         }
+        return succeeded;
     }
 
     /** Splits a command. Spaces after a complete command are ignored, except in the value of a put. */
@@ -101,9 +99,11 @@ public final class StartShell {
             }
             case "STATS/0" -> {
                 StorePicture picture = store.picture();
-                out.println("memtable_size: " + picture.memtables().get(0).bytes());
-                out.println("num_sstables: " + picture.tables().size());
-                out.println("log_size: " + picture.log().bytes());
+                boolean known = !picture.memtables().isEmpty(); // an own design need not describe itself
+                out.println("memtable_size: "
+                        + (known ? picture.memtables().getFirst().bytes() : "-"));
+                out.println("num_sstables: " + (known ? picture.tables().size() : "-"));
+                out.println("log_size: " + (known ? picture.log().bytes() : "-"));
             }
             default -> out.println(HELP);
         }

@@ -22,6 +22,7 @@ import kvstore.io.Disk;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.OperationKind;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.own.lsm.OwnLsmEngine;
 import kvstore.simple.adapter.ManagedStore;
 import kvstore.simple.lsm.SimpleLsmEngine;
 import kvstore.simple.lsm.SimpleLsmFactory;
@@ -39,6 +40,14 @@ class StartShellTest {
                             "num_sstables: 0", "memtable_size: 0", "num_sstables: 1", "{\"name\":\"Alice\"}");
             assertThat(type(store, true, "PUT large " + "x".repeat(5000), "DELETE user:1", "STATS", "GET user:1"))
                     .containsSubsequence("num_sstables: 2", "(not found)");
+        }
+    }
+
+    @Test
+    void statsOfADesignThatDescribesNothingAreDashes() throws IOException {
+        try (ManagedStore store = ManagedStore.open(new OwnLsmEngine(), DATA, disk, 4096, Durability.SYNC)) {
+            assertThat(type(store, true, "PUT a 1", "STATS", "GET a"))
+                    .containsExactly("OK", "memtable_size: -", "num_sstables: -", "log_size: -", "1");
         }
     }
 
