@@ -37,7 +37,7 @@ public final class ObservedSteps {
         List<Step> steps = new ArrayList<>();
         activity.files().forEach(use -> addSteps(use, steps));
         long inMemory = nanos - steps.stream().mapToLong(Step::nanos).sum();
-        String why = action == Action.APPLY ? "" : summary(activity, action);
+        String why = action == Action.APPLY ? "" : summary(activity, action, outcome);
         steps.add(new Step(ENGINE, action, outcome, why, List.of(), inMemory));
         return new Explanation(steps);
     }
@@ -74,7 +74,7 @@ public final class ObservedSteps {
                 .orElse(Place.of(name.equals(FileNames.LOG) ? Place.Kind.LOG : Place.Kind.STORE, name));
     }
 
-    private String summary(DiskActivity activity, Action action) {
+    private String summary(DiskActivity activity, Action action, Outcome outcome) {
         int all = picture.tables().size();
         if (all == 0 && activity.filesRead() == 0) {
             return "read no file";
@@ -87,8 +87,11 @@ public final class ObservedSteps {
                 all,
                 searched.isPresent() ? "table" : "file",
                 all == 1 ? "" : "s");
+        if (outcome == Outcome.FOUND && activity.filesRead() == 0) {
+            read += " (the value was in memory)";
+        }
         return action == Action.SEARCH && searched.isPresent()
-                ? read + String.format(Locale.ROOT, "; searches up to %,d in memory", searched.getAsLong())
+                ? read + String.format(Locale.ROOT, "; a get searches at most %,d", searched.getAsLong())
                 : read;
     }
 }

@@ -30,7 +30,7 @@ final class CompactVerb implements Verb {
             if (Failures.isStub(e)) {
                 throw e;
             }
-            throw new IllegalArgumentException("this engine does not compact; leveled does", e);
+            throw new IllegalArgumentException("this engine does not compact; week3 and leveled do", e);
         }
         session.answers().say(session.answers().style().ok());
         return Then.CONTINUE;

@@ -40,7 +40,25 @@ class ObservedEngineTest {
 
             assertThat(lines.get(1)).matches("sstable_3.db +block +done .* 1 block read, 4,096 bytes");
             assertThat(String.join("\n", lines))
-                    .contains("read 1 of 12 tables; searches up to 12 in memory", "(4,096 bytes), - from the cache");
+                    .contains("read 1 of 12 tables; a get searches at most 12", "(4,096 bytes), - from the cache");
+        }
+    }
+
+    @Test
+    void getWithoutIoSaysWhereTheValueWas() throws IOException {
+        try (KeyValueStore store = filled(Engines.named("week2"))) {
+            store.get(key(0, 3));
+
+            assertThat(String.join("\n", StepTable.of(ExplainedOperation.get(store, key(0, 3)))))
+                    .contains("read 0 of 12 tables (the value was in memory)");
+        }
+    }
+
+    @Test
+    void getSearchesFewerTablesInWeek3() throws IOException {
+        try (KeyValueStore store = filled(Engines.named("week3"))) {
+            assertThat(String.join("\n", StepTable.of(ExplainedOperation.get(store, key(0, 3)))))
+                    .containsPattern("a get searches at most [1-6]\n");
         }
     }
 
