@@ -55,6 +55,18 @@ class OneShotIT {
     }
 
     @Test
+    void weekKeepsItsOwnDirectoryWhenTheDefaultGetsTheSameEngine() throws Exception {
+        KvProcess kv = new KvProcess(directory);
+        kv.kv("-e", "week2", "-d", "data-week2", "put", "a", "earlier");
+        kv.kv("-e", "week2", "-d", "data", "put", "a", "later");
+
+        KvProcess.Ended get = kv.kv("-e", "week2", "get", "a");
+
+        assertThat(get.out()).isEqualTo("earlier");
+        assertThat(get.err()).contains("./data-week2");
+    }
+
+    @Test
     void openDirectoryIsRefusedWithTheHoldersProcessId() throws Exception {
         KvProcess kv = new KvProcess(directory);
         Process holder = kv.start();

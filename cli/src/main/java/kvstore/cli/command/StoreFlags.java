@@ -173,7 +173,7 @@ public final class StoreFlags {
 
     /**
      * Returns the week that {@code --engine} names if its store is next to the default directory, which another engine
-     * has taken. A student can thus go from engine to engine without naming directories.
+     * has taken, or once had. A student can thus go from engine to engine without naming directories.
      */
     Optional<String> displacedWeek() {
         if (mine
@@ -186,8 +186,8 @@ public final class StoreFlags {
         try {
             Disk disk = RealDisk.instance();
             Optional<String> owner = DataDirectory.engineOf(Path.of(DATA), disk).map(Engines::label);
-            boolean isDisplaced =
-                    owner.isPresent() ? !owner.get().equals(engine) : disk.exists(Path.of(DATA + "-" + engine));
+            boolean isDisplaced = disk.exists(Path.of(DATA + "-" + engine))
+                    || !owner.orElse(engine).equals(engine);
             return isDisplaced ? Optional.of(engine) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
