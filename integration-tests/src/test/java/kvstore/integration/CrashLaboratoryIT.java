@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import kvstore.Durability;
 import kvstore.StorageEngine;
@@ -82,7 +81,7 @@ class CrashLaboratoryIT {
     void anEngineThatForgetsToForceIsFoundOut(StorageEngine engine) throws IOException {
         for (OperationKind forgotten : Sample.oneIn(2, List.of(OperationKind.FORCE, OperationKind.FORCE_DIRECTORY))) {
             StorageEngine forgetful = new NoFsyncEngine(engine, forgotten);
-            Experiment experiment = new Experiment(forgetful, Scenario.named("mixed"), 1, Optional.empty());
+            Experiment experiment = Experiment.on(forgetful, Scenario.named("mixed"), 1);
 
             Results results = new CrashLaboratory(THREADS).explore(experiment, A_FEW, (moment, of, states) -> {});
 

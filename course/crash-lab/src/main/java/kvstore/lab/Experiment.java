@@ -7,11 +7,12 @@ import kvstore.StorageEngine;
  * The inputs of a crash test: an engine, a scenario and a seed. An experiment issues the same disk operations on every
  * run, so its crash states are reproducible.
  *
+ * @param label the engine's name in messages and commands
  * @param bug the name of the bug planted in the engine, if any
  */
-public record Experiment(StorageEngine engine, Scenario scenario, long seed, Optional<String> bug) {
+public record Experiment(StorageEngine engine, String label, Scenario scenario, long seed, Optional<String> bug) {
     public static Experiment on(StorageEngine engine, Scenario scenario, long seed) {
-        return new Experiment(engine, scenario, seed, Optional.empty());
+        return new Experiment(engine, engine.name(), scenario, seed, Optional.empty());
     }
 
     /** Returns the command that replays one crash state. */
@@ -21,7 +22,7 @@ public record Experiment(StorageEngine engine, Scenario scenario, long seed, Opt
 
     /** Returns the command-line flags that select this experiment. */
     public String flags() {
-        return " --engine " + engine.name() + bug.map(name -> " --bug " + name).orElse("") + " --scenario "
-                + scenario.name() + " --seed " + seed;
+        return " --engine " + label + bug.map(name -> " --bug " + name).orElse("") + " --scenario " + scenario.name()
+                + " --seed " + seed;
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 public record Results(Experiment experiment, Totals totals, HeatMap heatMap, List<Finding> violations) {
     /** Returns the failure message for a violation: promise, state, seed and the command that reproduces it. */
     public String describe(Finding violation) {
-        return violation.outcome().title() + " " + experiment.engine().name() + ", seed " + experiment.seed() + ": "
+        return violation.outcome().title() + " " + experiment.label() + ", seed " + experiment.seed() + ": "
                 + violation.broken().map(BrokenPromise::getMessage).orElse(violation.state())
                 + System.lineSeparator() + "  again: " + experiment.command(violation.state());
     }

@@ -166,7 +166,7 @@ public final class CrashLabCommand extends Subcommand {
         if (chosen.checkpointPercent() > 0) {
             Engines.requireTuned(engine, "the scenario " + chosen.name());
         }
-        Experiment experiment = new Experiment(engine, chosen, seed, Optional.ofNullable(bugs.name));
+        var experiment = new Experiment(engine, Engines.label(engine), chosen, seed, Optional.ofNullable(bugs.name));
         return state == null ? report(experiment) : replay(experiment, state);
     }
 
@@ -224,17 +224,14 @@ public final class CrashLabCommand extends Subcommand {
             page(html).write(HeatMapPage.of(titleOf(first), totals, results));
         }
         if (context.flags().mine) {
-            String name = first.engine().name();
             StorageEngine reference =
-                    new StudentCode(context.environment()).choose(name).ours();
+                    new StudentCode(context.environment()).choose(first.label()).ours();
             List<Results> ours = explore(Experiment.on(reference, first.scenario(), seed));
             context.out()
                     .println("")
                     .print(text().of(
                                     "engine",
-                                    List.of(
-                                            summary(Engines.label(first.engine()), results),
-                                            summary(Engines.label(reference), ours))));
+                                    List.of(summary(first.label(), results), summary(Engines.label(reference), ours))));
         }
         return totals.violations() > 0 ? ExitStatus.DAMAGED : ExitStatus.DONE;
     }
@@ -265,7 +262,7 @@ public final class CrashLabCommand extends Subcommand {
         try (ProgressDisplay display = new ProgressDisplay(context, "crashing", oneSeed ? "moments" : "states")) {
             for (long next = seed; totals.states() < states; next++) {
                 long before = totals.states();
-                Experiment experiment = new Experiment(first.engine(), first.scenario(), next, first.bug());
+                var experiment = new Experiment(first.engine(), first.label(), first.scenario(), next, first.bug());
                 results.add(laboratory.explore(experiment, SamplingRates.DEFAULT, (moment, of, soFar) -> {
                     if (oneSeed) {
                         display.of(moment, of);
@@ -317,7 +314,7 @@ public final class CrashLabCommand extends Subcommand {
         return String.format(
                 Locale.ROOT,
                 "crash laboratory: engine %s, scenario %s%s",
-                Engines.label(experiment.engine()),
+                experiment.label(),
                 experiment.scenario().name(),
                 experiment.bug().map(bug -> ", bug " + bug).orElse(""));
     }

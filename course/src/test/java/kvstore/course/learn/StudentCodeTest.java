@@ -172,7 +172,8 @@ class StudentCodeTest {
                 .isEqualTo(3);
 
         assertThat(run.output())
-                .containsPattern("again: .* --mine")
+                .containsPattern("again: .* --engine my-week1 .* --mine")
+                .doesNotContain("simple-map")
                 .containsPattern("\nmy-week1.{48,}\nweek1.{1,41}\n"); // only the first row reaches the column LOST
     }
 
