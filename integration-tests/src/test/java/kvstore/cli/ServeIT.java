@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -48,6 +49,19 @@ class ServeIT {
             assertThat(kv.kv("verify").status()).isZero();
         } finally {
             server.destroyForcibly();
+        }
+    }
+
+    @Test
+    void serverNamesItsEngineAfterTheWeek() throws Exception {
+        Process server = new KvProcess(directory).start("serve", "-e", "week2", "--port", "0");
+        try (BufferedReader out = new BufferedReader(new InputStreamReader(server.getInputStream(), UTF_8))) {
+            String ready = out.readLine();
+            try (KvClient client = KvClient.connect(ready.substring(ready.lastIndexOf(' ') + 1))) {
+                assertThat(client.engine()).isEqualTo("week2");
+            }
+        } finally {
+            server.destroyForcibly().waitFor();
         }
     }
 

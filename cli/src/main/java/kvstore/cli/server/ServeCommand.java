@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
@@ -131,7 +132,8 @@ public final class ServeCommand extends Subcommand {
                         flags.directoryPath(),
                         flags.storeOptions(),
                         leading);
-                ServedStore local = new ServedStore(store, context.engine().name());
+                ServedStore local =
+                        new ServedStore(store, Engines.label(context.engine().name()));
                 ReplicationEndpoint standbys = new ReplicationEndpoint(store);
                 KvServer server = KvServer.start(
                         service(local, store),
