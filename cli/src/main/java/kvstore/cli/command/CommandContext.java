@@ -242,11 +242,18 @@ public final class CommandContext {
         return engine;
     }
 
-    private static IOException wrongEngine(Path directory, String owner, StorageEngine chosen) {
-        return Engines.isOwnDesign(owner)
-                ? new IOException(directory + " is a store of your own design; open it with --mine --engine " + owner
-                        + " --data " + directory)
-                : new WrongEngineException(directory, Engines.label(owner), Engines.label(chosen));
+    private IOException wrongEngine(Path directory, String owner, StorageEngine chosen) {
+        String label = Engines.label(owner);
+        if (Engines.isOwnDesign(owner)) {
+            return new IOException(directory + " is a store of your own design; open it with --mine --engine " + owner
+                    + " --data " + directory);
+        }
+        if (flags.mine && Engines.find(owner).filter(Engines::isSimple).isPresent()) {
+            // The week's name alone would select the student's own design.
+            return new IOException(directory + " is a store of the guided engine of " + label
+                    + "; open it with --mine --engine " + Engines.MINE + label + " --data " + directory);
+        }
+        return new WrongEngineException(directory, label, Engines.label(chosen));
     }
 
     private StorageEngine engineIn(Path directory, Optional<StorageEngine> owner) {

@@ -77,6 +77,21 @@ class OwnDesignTest {
 
     @Test
     @LongTest
+    void storeOfTheGuidedEngineAdvisesANameThatOpensIt() throws IOException {
+        student.solve(WEEK1);
+        write(WEEK1, "own/map/OwnMap");
+        String store = student.copy(WEEK1).resolve("data/guided").toString();
+        run.kv("-e", "week1", "-d", store, "put", "a", "1");
+
+        assertThat(run.kv("--mine", "-e", "week1", "-d", store, "get", "a")).isEqualTo(4);
+
+        assertThat(run.errors()).contains("--mine --engine my-week1");
+        assertThat(run.kv("--mine", "--engine", "my-week1", "-d", store, "get", "a"))
+                .isZero();
+    }
+
+    @Test
+    @LongTest
     void commandsRunAWrittenDesignAndSaySo() throws IOException {
         student.solve(WEEK1);
         write(WEEK1, "own/map/OwnMap");
