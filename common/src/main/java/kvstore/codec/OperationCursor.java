@@ -16,7 +16,9 @@ import kvstore.codec.Operations.Kind;
  * reused through {@code reset} allocates nothing.
  */
 public final class OperationCursor {
-    private byte[] bytes = new byte[0];
+    private static final byte[] NO_BYTES = {};
+
+    private byte[] bytes = NO_BYTES;
     private int at;
     private int end;
     private Kind kind = Kind.PUT;
@@ -36,6 +38,11 @@ public final class OperationCursor {
         this.end = offset + length;
         this.malformed = false;
         return this;
+    }
+
+    /** Drops the reference to the operations, so that a reused cursor does not keep a large batch on the heap. */
+    public void release() {
+        var _ = reset(NO_BYTES, 0, 0);
     }
 
     /** Advances to the next operation. Returns {@code false} at the end, or if the operation is malformed. */

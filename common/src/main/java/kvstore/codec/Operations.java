@@ -269,7 +269,8 @@ public final class Operations {
     private void ensureRoom(int more) {
         int needed = Math.addExact(byteSize, more);
         if (needed > bytes.length) {
-            bytes = Arrays.copyOf(bytes, (int) Math.min(Integer.MAX_VALUE - 8, Math.max(needed, bytes.length * 2L)));
+            long withSlack = (long) needed + needed / 256; // a small operation after a huge one must not double it
+            bytes = Arrays.copyOf(bytes, (int) Math.min(Integer.MAX_VALUE - 8, Math.max(withSlack, bytes.length * 2L)));
         }
     }
 }

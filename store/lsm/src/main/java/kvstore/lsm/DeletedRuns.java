@@ -109,6 +109,7 @@ final class DeletedRuns {
                 }
             }
         }
+        operation.release();
     }
 
     private synchronized void split(byte[] key) {

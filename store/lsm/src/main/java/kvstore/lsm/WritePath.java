@@ -169,6 +169,7 @@ final class WritePath {
             LsmRecovery.apply(active, next, operation.reset(batch));
             next += batch.count();
         }
+        operation.release();
         visibleSequence = next - 1;
         room.grown(view.peek());
         WriteSteps.applied(trace, active, options.memtableBytes());
