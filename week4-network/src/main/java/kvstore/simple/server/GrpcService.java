@@ -2,9 +2,9 @@ package kvstore.simple.server;
 
 import com.google.protobuf.ByteString;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +22,6 @@ import kvstore.net.v1.Written;
 
 /** Serves the gets, puts and deletes of {@code store.proto} by translating them to commands. */
 final class GrpcService extends StoreGrpc.StoreImplBase {
-    private static final System.Logger LOG = System.getLogger(GrpcService.class.getName());
 
     private final Handler handler;
 
@@ -52,22 +51,7 @@ final class GrpcService extends StoreGrpc.StoreImplBase {
     /** A bidirectional stream: gRPC passes each message of the client to the returned observer. */
     @Override
     public StreamObserver<Requests> exchange(StreamObserver<Replies> responses) {
-        return new StreamObserver<>() {
-            @Override
-            public void onNext(Requests requests) {
-                responses.onNext(executeAll(requests));
-            }
-
-            @Override
-            public void onError(Throwable cause) {
-                LOG.log(Level.DEBUG, "the client disconnected", cause);
-            }
-
-            @Override
-            public void onCompleted() {
-                responses.onCompleted();
-            }
-        };
+        return new Exchange((ServerCallStreamObserver<Replies>) responses, this::executeAll);
     }
 
     /** Returns one reply for each request, with the request's ID. A failed request does not affect the others. */
