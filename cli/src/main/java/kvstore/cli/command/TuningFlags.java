@@ -12,6 +12,7 @@ import kvstore.StoreOptions;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.net.link.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -56,6 +57,7 @@ public final class TuningFlags {
     public String compaction;
 
     private final Environment environment;
+    private long maxDefaultMemtableBytes = Integer.MAX_VALUE;
 
     TuningFlags(Environment environment) {
         this.environment = environment;
@@ -72,10 +74,16 @@ public final class TuningFlags {
         return false;
     }
 
+    /** Limits the default sizes to at most a sixteenth and an eighth of the heap, because a server needs the rest for requests. */
+    public void useServerDefaults() {
+        maxDefaultMemtableBytes = MemoryBudget.OF_PROCESS.limit() / 4;
+    }
+
     /** Returns the given options with the values of the flags or their environment variables. */
     StoreOptions applyTo(StoreOptions options) {
         return options.withMemtableBytes(memtableBytes())
-                .withBlockCacheBytes(cacheBytesOr(String.valueOf(options.blockCacheBytes())))
+                .withBlockCacheBytes(
+                        cacheBytesOr(String.valueOf(Math.min(options.blockCacheBytes(), 2 * maxDefaultMemtableBytes))))
                 .withTables(options.tables()
                         .withCompression(compressionNamed(environment.setting(compression, "KV_COMPRESSION", "lz4"))))
                 .withCompaction(compactionNamed(environment.setting(compaction, "KV_COMPACTION", "leveled")));
@@ -118,7 +126,8 @@ public final class TuningFlags {
     }
 
     public long memtableBytes() {
-        return memtableBytesOr(String.valueOf(StoreOptions.defaults().memtableBytes()));
+        return memtableBytesOr(
+                String.valueOf(Math.min(StoreOptions.defaults().memtableBytes(), maxDefaultMemtableBytes)));
     }
 
     /** Returns the memtable size from the flag, the environment, or the given default. */

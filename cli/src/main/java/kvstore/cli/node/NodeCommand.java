@@ -48,6 +48,7 @@ import kvstore.net.Login;
 import kvstore.net.Protection;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
+import kvstore.net.link.MemoryBudget;
 import kvstore.production.node.Supervision;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -282,7 +283,7 @@ public final class NodeCommand extends Subcommand {
     /** Returns the store options. A node defaults to a smaller memtable and cache than a standalone store. */
     private StoreOptions options() {
         StoreOptions options = context.flags().storeOptions();
-        long memtableBytes = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 16);
+        long memtableBytes = Math.min(16 << 20, MemoryBudget.OF_PROCESS.limit() / 4);
         return options.withMemtableBytes(context.flags().tuning.memtableBytesOr(String.valueOf(memtableBytes)))
                 .withBlockCacheBytes(context.flags().tuning.cacheBytesOr(String.valueOf(2 * memtableBytes)));
     }

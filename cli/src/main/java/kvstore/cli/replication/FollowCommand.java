@@ -96,6 +96,7 @@ public final class FollowCommand extends Subcommand {
         if (port != null) {
             ServeCommand.checkPort("--port", port);
         }
+        context.flags().tuning.useServerDefaults();
         Login login = tls.noCerts ? Login.NONE : context.flags().login();
         tls.check(context, login.encryption());
         Optional<Certificates> certificates = login.encryption().certificates();

@@ -114,6 +114,7 @@ public final class ServeCommand extends Subcommand {
             checkPort("--redis-port", redisPort);
         }
         StoreFlags flags = context.flags();
+        flags.tuning.useServerDefaults();
         serverFlags.setUpLog();
         Protection protection = Protection.of(serverFlags.encryption(Optional.ofNullable(flags.certs)));
         tls.check(context, protection.encryption());

@@ -15,13 +15,15 @@ import java.util.stream.Stream;
 import kvstore.io.HeapGauge;
 import kvstore.net.link.Authentication;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.Leases;
 import kvstore.net.link.Listeners;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.NetworkThread;
 import kvstore.net.link.OneShard;
 import kvstore.net.link.Workers;
+import kvstore.net.server.MemoryInterceptor;
 import kvstore.net.server.OpenSnapshots;
 import kvstore.net.server.ReaderBudget;
-import kvstore.net.server.ReplyMemory;
 import kvstore.net.server.StoreEndpoint;
 import kvstore.net.server.UnaryCalls;
 import kvstore.net.server.WellKnownServices;
@@ -47,6 +49,7 @@ public final class KvServer implements Closeable {
     private final Server server;
     private final EventLoopGroup loops;
     private final ExecutorService workers;
+    private final Leases leases;
     private final ReaderBudget readers;
     private final OpenSnapshots snapshots;
     private final StoreEndpoint endpoint;
@@ -56,23 +59,25 @@ public final class KvServer implements Closeable {
     private KvServer(
             StoreService service,
             InetSocketAddress address,
-            ReplyMemory memory,
+            MemoryBudget memory,
             Authentication authentication,
             List<BindableService> others)
             throws IOException {
         this.host = address.getHostString();
         this.loops = NetworkThread.group(Math.max(2, Runtime.getRuntime().availableProcessors()), "kv-server");
         this.workers = Workers.compensating("kv-scan");
+        this.leases = new Leases(memory);
         this.readers =
                 new ReaderBudget(Runtime.getRuntime().maxMemory() / 4, HeapGauge.RETAINED, workers, System::nanoTime);
         this.snapshots = new OpenSnapshots(SNAPSHOT_LEASE, System::nanoTime, readers);
         this.endpoint =
                 new StoreEndpoint(authentication.guard().around(service, "grpc"), snapshots, loops, workers, memory);
         UnaryCalls singleCalls = new UnaryCalls(loops, memory);
-        this.server = Listeners.forGrpc(address, loops, limit, authentication)
+        this.server = Listeners.forGrpc(address, loops, limit, authentication, memory)
                 .addTransportFilter(singleCalls)
                 // The last interceptor runs first, so a call that was queued still has its caller.
-                .addService(ServerInterceptors.intercept(endpoint, new OneShard(), authentication, singleCalls))
+                .addService(ServerInterceptors.intercept(
+                        endpoint, new MemoryInterceptor(leases, loops), new OneShard(), authentication, singleCalls))
                 .addServices(Stream.concat(others.stream(), wellKnown.all().stream())
                         .map(other -> ServerInterceptors.intercept(
                                 other, authentication.guard().observers()))
@@ -109,12 +114,12 @@ public final class KvServer implements Closeable {
         return new KvServer(
                 service,
                 Address.toListenOn(host, port),
-                new ReplyMemory(Runtime.getRuntime().maxMemory() / 4),
+                MemoryBudget.OF_PROCESS,
                 Authentication.ofSingleServer(protection),
                 List.of(others));
     }
 
-    static KvServer start(StoreService service, String host, int port, ReplyMemory memory, BindableService... others)
+    static KvServer start(StoreService service, String host, int port, MemoryBudget memory, BindableService... others)
             throws IOException {
         return new KvServer(
                 service,
@@ -133,7 +138,7 @@ public final class KvServer implements Closeable {
         return new KvServer(
                 service,
                 Address.toListenOn(address.host(), address.port()),
-                new ReplyMemory(Runtime.getRuntime().maxMemory() / 4),
+                MemoryBudget.OF_PROCESS,
                 authentication,
                 List.of(others));
     }
@@ -193,5 +198,6 @@ public final class KvServer implements Closeable {
     private void stopThreads() {
         Workers.close(workers);
         Workers.awaitEnd(loops.shutdownGracefully(0, 1, TimeUnit.SECONDS)::await, SECONDS_TO_DRAIN);
+        leases.close();
     }
 }

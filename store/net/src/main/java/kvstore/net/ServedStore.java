@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -295,6 +296,19 @@ public final class ServedStore implements StoreService, Closeable {
             }
         });
         return snapshot;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> clear() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return shard.refusal() == null && changes.clear(); // for a shard, the caller's scan fails
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                },
+                validators); // the writer thread may never be idle
     }
 
     @Override

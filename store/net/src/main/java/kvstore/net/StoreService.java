@@ -133,6 +133,15 @@ public interface StoreService {
                 "this server is not sharded; request a snapshot without a group: group=" + group));
     }
 
+    /**
+     * Deletes all keys at one instant, for Redis' {@code FLUSHDB}. Watches start over.
+     *
+     * @return whether it did; if not, nothing has changed, and the caller deletes the keys in batches
+     */
+    default CompletableFuture<Boolean> clear() {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Starts a watch. Requires the feature {@code watch}. */
     default WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
         client.fail(Failures.of(

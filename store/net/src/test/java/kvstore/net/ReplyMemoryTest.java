@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import kvstore.net.server.ReplyMemory;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
 import kvstore.net.v1.HelloReply;
@@ -47,7 +47,7 @@ class ReplyMemoryTest {
             request ->
                     Reply.newBuilder().setFound(Found.newBuilder().setValue(ByteString.copyFrom(new byte[1 << 20]))));
 
-    private final ReplyMemory memory = new ReplyMemory(MEGABYTES << 20);
+    private final MemoryBudget memory = new MemoryBudget(MEGABYTES << 20);
     private final List<ManagedChannel> greedy = new ArrayList<>();
     private KvServer server;
 
@@ -82,13 +82,13 @@ class ReplyMemoryTest {
 
     @Test
     void itIsFreeAgainWhenClientsHaveLeftAndNothingMoreIsDoneForThem() throws Exception {
-        int before = memory.forEach();
+
         askWithoutReading(StoreGrpc.getAskMethod(), HUNDRED_GETS);
-        assertThat(memory.forEach()).isLessThan(before / 2);
+        assertThat(memory.usedBytes()).isGreaterThan(MEGABYTES << 19);
 
         greedy.forEach(ManagedChannel::shutdownNow);
 
-        Eventually.isTrue(() -> memory.forEach() == before);
+        Eventually.isTrue(() -> memory.usedBytes() == 0);
         assertOnlySomeWereDone();
     }
 

@@ -160,6 +160,11 @@ final class ChangeLog implements Closeable {
         last += operations.count();
     }
 
+    /** Counts operations that are not logged. Only before the first standby has connected. */
+    synchronized void skip(long operations) {
+        last += operations;
+    }
+
     /** Fsyncs the appended batches if the durability mode requires it. Must precede the write to the store. */
     synchronized void ready() {
         ifPossible(() -> {

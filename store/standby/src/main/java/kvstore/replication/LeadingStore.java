@@ -155,10 +155,12 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
 
     /** Writes locally without waiting for standbys. Returns the last operation's number, for {@link #isConfirmed}. */
     public long writeHere(WriteBatch batch) throws IOException {
-        if (WriteBatchInternal.hasRanges(batch)) {
-            RangeDeletes.write(transactions, this::snapshot, batch);
-        } else {
-            writeHereIf(LeaderTransactions.Precondition.NONE, batch);
+        synchronized (writing) {
+            if (WriteBatchInternal.hasRanges(batch) && replicated.state() != null) { // standbys get point deletes
+                RangeDeletes.write(transactions, this::snapshot, batch);
+            } else {
+                writeHereIf(LeaderTransactions.Precondition.NONE, batch);
+            }
         }
         return replicated.position();
     }

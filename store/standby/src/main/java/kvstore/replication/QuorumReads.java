@@ -50,6 +50,11 @@ public final class QuorumReads implements StoreService {
         return new QuorumReads(service.asShard(), store);
     }
 
+    @Override
+    public CompletableFuture<Boolean> clear() {
+        return service.clear();
+    }
+
     /** Rejects watches, because a watch on a replaced leader would silently stop receiving events. */
     @Override
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {

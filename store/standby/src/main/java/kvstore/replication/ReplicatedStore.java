@@ -141,6 +141,10 @@ final class ReplicatedStore implements Closeable {
      * boundary.
      */
     void write(List<WriteBatch> batches, WriteBatch all) throws IOException {
+        if (WriteBatchInternal.hasRanges(all)) {
+            writeUnlogged(all);
+            return;
+        }
         for (WriteBatch batch : batches) {
             changes.add(WriteBatchInternal.operations(batch));
         }
@@ -153,6 +157,15 @@ final class ReplicatedStore implements Closeable {
         } finally {
             writeInFlight = false;
         }
+    }
+
+    /** For a store that has never had a standby. Only the engine knows how many operations a range deletion takes. */
+    private void writeUnlogged(WriteBatch batch) throws IOException {
+        assert state == null : "a standby would miss this batch";
+        store.write(batch);
+        long next = lastOperation(store);
+        changes.skip(next - position);
+        position = next;
     }
 
     @Override

@@ -91,6 +91,23 @@ class LeaderTransactionsTest {
     }
 
     @Test
+    void firstStandbyFollowsAfterARangeThatTheEngineDeletedItself() throws IOException {
+        try (LeadingStore leader = here.lead()) {
+            leader.write(new WriteBatch().put(bytes("a1"), bytes("1")).put(bytes("a2"), bytes("1")));
+            leader.write(new WriteBatch().deleteRange(KeyRange.all()));
+
+            try (Standby standby = there.follow(new DirectLink(leader))) {
+                catchUp(standby, new DirectLink(leader));
+                leader.put(bytes("b"), bytes("1"));
+                catchUp(standby, new DirectLink(leader));
+
+                assertThat(entries(standby.store())).isEqualTo(Map.of("b", "1"));
+                assertThat(standby.position()).isEqualTo(leader.lastOperation());
+            }
+        }
+    }
+
+    @Test
     void aCommitThatNoStandbyConfirmsFailsAndIsNotRetried() throws IOException {
         LeaderOptions impatient = LeaderOptions.defaults().withConfirmations(1).withPatience(Duration.ofMillis(1));
         try (LeadingStore leader = here.lead(impatient)) {

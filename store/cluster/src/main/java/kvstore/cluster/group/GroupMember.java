@@ -80,6 +80,7 @@ public final class GroupMember implements Closeable {
                 clock::millis,
                 clock::isNeeded,
                 log::expectEntriesEvery,
+                write -> TouchCounter.rewrittenBytes(write, this),
                 timer);
         clock.start(proposals::proposeTime);
     }

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import kvstore.cluster.group.WaitingWrites.Waiting;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
@@ -16,8 +17,12 @@ import kvstore.cluster.v1.LogEntry;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
 import kvstore.net.Durations;
+import kvstore.net.RefusedException;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.MemoryBudget;
+import kvstore.net.link.WriteLimits;
 import kvstore.net.v1.Change;
+import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,6 +71,9 @@ final class Proposals {
     /** See {@link Consensus#expectEntriesEvery}. */
     private final LongConsumer entryInterval;
 
+    /** See {@link TouchCounter#rewrittenBytes}. */
+    private final ToLongFunction<Write> rewrittenBytes;
+
     private final Timer timer;
 
     private final Durations commits = new Durations();
@@ -104,20 +112,35 @@ final class Proposals {
             LongSupplier clockMillis,
             LongPredicate needsTime,
             LongConsumer entryInterval,
+            ToLongFunction<Write> rewrittenBytes,
             Timer timer) {
         this.log = log;
         this.pipelining = pipelining;
         this.clockMillis = clockMillis;
         this.needsTime = needsTime;
         this.entryInterval = entryInterval;
+        this.rewrittenBytes = rewrittenBytes;
         this.timer = timer;
     }
 
     /** Enqueues writes that arrived together, and returns their outcomes. They share a log entry if they fit. */
     List<CompletableFuture<Outcome>> write(List<Write> writes) {
-        List<Waiting> added = writes.stream().map(Waiting::of).toList();
+        List<Waiting> added = new ArrayList<>(writes.size());
+        List<CompletableFuture<Outcome>> outcomes = new ArrayList<>(writes.size());
+        for (Write write : writes) {
+            long touchedBytes = rewrittenBytes.applyAsLong(write);
+            if (touchedBytes > 0
+                    && touchedBytes > MemoryBudget.OF_PROCESS.maxTouchedBytes(TouchCounter.in(write))
+                    && !Steps.isStep(write)) {
+                outcomes.add(CompletableFuture.failedFuture(
+                        new RefusedException(Reason.INVALID, WriteLimits.touchRefusal(touchedBytes))));
+            } else {
+                added.add(Waiting.of(write, touchedBytes));
+                outcomes.add(added.getLast().outcome());
+            }
+        }
         enqueue(added);
-        return added.stream().map(Waiting::outcome).toList();
+        return outcomes;
     }
 
     /** Enqueues writes that must be adjacent in one log entry, and returns their outcomes. They must fit into one. */

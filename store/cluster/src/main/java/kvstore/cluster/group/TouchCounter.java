@@ -1,5 +1,7 @@
 package kvstore.cluster.group;
 
+import com.google.protobuf.ByteString;
+import java.io.IOException;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 
@@ -19,5 +21,23 @@ public final class TouchCounter {
             touches += change.getKind() == Change.Kind.TOUCH ? 1 : 0;
         }
         return touches;
+    }
+
+    /** Returns the size of the values that a write touches, as far as this replica has applied them. */
+    static long rewrittenBytes(Write write, GroupMember member) {
+        long bytes = 0;
+        for (int i = 0; i < write.getChangesCount(); i++) {
+            Change change = write.getChanges(i);
+            bytes += change.getKind() == Change.Kind.TOUCH ? valueBytes(change.getKey(), member) : 0;
+        }
+        return bytes;
+    }
+
+    private static int valueBytes(ByteString key, GroupMember member) {
+        try {
+            return member.get(key).getValue().size();
+        } catch (IOException unreadable) {
+            return 0; // this is only an estimate; applying the write reports a moved or corrupt key
+        }
     }
 }

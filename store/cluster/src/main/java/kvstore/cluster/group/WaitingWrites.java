@@ -24,7 +24,7 @@ final class WaitingWrites {
     /** Encoding overhead per write in a log entry. */
     private static final int WRITE_OVERHEAD_BYTES = 5;
 
-    /** Size charged for a touch, which rewrites the whole value. Limits a log entry to about a hundred touches. */
+    /** Minimum size charged for a touch, which rewrites the whole value. Limits a log entry to about a hundred touches. */
     private static final int TOUCH_BYTES = Consensus.MAX_ENTRY_BYTES / TouchCounter.MAX_IN_WRITE;
 
     /** Size charged for each entry that a transaction has read. Limits the validation work of a log entry. */
@@ -47,7 +47,12 @@ final class WaitingWrites {
     record Waiting(
             Write write, int bytes, long workBytes, CompletableFuture<Outcome> outcome, List<Waiting> successors) {
         static Waiting of(Write write) {
-            long workBytes = (long) TouchCounter.in(write) * TOUCH_BYTES;
+            return of(write, 0);
+        }
+
+        /** @param rewrittenBytes the size of the values that the write touches */
+        static Waiting of(Write write, long rewrittenBytes) {
+            long workBytes = Math.max(rewrittenBytes, (long) TouchCounter.in(write) * TOUCH_BYTES);
             for (int i = 0; i < write.getConditionsCount(); i++) {
                 workBytes += (long) write.getConditions(i).getUnchanged().getEntries() * READ_BYTES;
             }

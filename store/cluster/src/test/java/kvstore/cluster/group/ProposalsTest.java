@@ -18,6 +18,8 @@ import kvstore.cluster.state.Steps;
 import kvstore.cluster.v1.Forget;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Step;
+import kvstore.consensus.Consensus;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import org.junit.jupiter.api.Test;
@@ -33,13 +35,33 @@ class ProposalsTest {
     private boolean pipelining;
     private boolean expiryIsOverdue;
     private LongSupplier clock = () -> 0;
+    private long rewrittenBytes;
     private final Proposals proposals = new Proposals(
             this::append,
             () -> pipelining,
             () -> clock.getAsLong(),
             now -> expiryIsOverdue,
             nanos -> entryIntervalNanos = nanos,
+            write -> rewrittenBytes,
             new ManualTimer());
+
+    @Test
+    void touchesOfLargeValuesFillAnEntryByTheSizeOfThoseValues() {
+        rewrittenBytes = Consensus.MAX_ENTRY_BYTES / 3;
+
+        var _ = proposals.write(Collections.nCopies(100, Write.getDefaultInstance()));
+
+        assertThat(entries).containsExactly(2);
+    }
+
+    @Test
+    void writeWhoseTouchedValuesExceedTheMemoryIsRefused() {
+        rewrittenBytes = MemoryBudget.OF_PROCESS.maxRequestBytes() + 1;
+
+        var outcome = proposals.write(List.of(Write.getDefaultInstance())).getFirst();
+
+        assertThat(outcome.exceptionNow()).hasMessageContaining("touch fewer at a time");
+    }
 
     @Test
     void aSingleWriterDoesNotWait() {

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
+import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Writes and other new requests cannot wait like that, and are rejected if they do not fit. They may therefore always
  * use a quarter of the limit, however much the responses of reads and watches hold.
+ *
+ * <p>The memory is part of the budget of all protocols; see {@link SharedMemory}.
  *
  * <p>Thread-safe.
  */
@@ -50,6 +53,7 @@ final class CallMemory {
     private final LimitLog log;
 
     // Guarded by this.
+    private final SharedMemory shared;
     private final Set<Reservation> awaitingClients = new LinkedHashSet<>();
     private final NavigableSet<QueuedRead> queue = new TreeSet<>(Comparator.comparingLong(read -> read.ticket.number));
     private long tickets;
@@ -69,7 +73,8 @@ final class CallMemory {
     private record QueuedRead(
             Reservation call, Ticket ticket, long requestBytes, long bytes, CompletableFuture<Boolean> isAdmitted) {}
 
-    CallMemory(long limit, LongSupplier nanoTime, LimitLog log) {
+    CallMemory(long limit, Leases leases, LongSupplier nanoTime, LimitLog log) {
+        this.shared = new SharedMemory(leases);
         this.limit = limit;
         this.allowance = limit / 8;
         this.nanoTime = nanoTime;
@@ -97,6 +102,7 @@ final class CallMemory {
             }
             admitQueuedReads();
             long shortfall = Math.max(rejectedShortfall, queue.isEmpty() ? 0 : shortfallOf(queue.first()));
+            shortfall = Math.max(shortfall, shared.shortfall());
             rejectedShortfall = 0;
             for (Reservation call : awaitingClients) {
                 if (shortfall > 0 && call.isStalled()) {
@@ -117,7 +123,7 @@ final class CallMemory {
     }
 
     private void admitQueuedReads() {
-        while (!queue.isEmpty() && shortfallOf(queue.first()) <= 0) {
+        while (!queue.isEmpty() && shortfallOf(queue.first()) <= 0 && shared.takeTurn(queue.first().bytes)) {
             QueuedRead next = queue.first();
             next.call.account(next.bytes, true);
             dequeue(next, true);
@@ -125,6 +131,9 @@ final class CallMemory {
     }
 
     private void dequeue(QueuedRead read, boolean isAdmitted) {
+        if (read.equals(queue.first())) {
+            shared.endTurn();
+        }
         queue.remove(read);
         queuedRequestBytes -= read.requestBytes;
         read.call.queued = null;
@@ -251,7 +260,9 @@ final class CallMemory {
                 }
                 boolean becomesLargeRead = isReading && !isLargeRead && !maySkipQueue(size);
                 long shortfall = shortfall(size, isLargeRead || becomesLargeRead);
-                if (shortfall > 0 || (becomesLargeRead && !queue.isEmpty())) {
+                if (shortfall > 0
+                        || (becomesLargeRead && !queue.isEmpty())
+                        || (isReading && (isLargeRead || becomesLargeRead) && !shared.hasRoom(size - reserved))) {
                     logShortage();
                     refused = size;
                     rejectedShortfall = Math.max(rejectedShortfall, isReading ? 0 : shortfall);
@@ -292,6 +303,7 @@ final class CallMemory {
             urgentBytes += isDeferrable ? 0 : size - reserved;
             reserved = size;
             isLargeRead = asLargeRead && size > 0;
+            shared.hold(largeReadBytes + Math.max(0, otherBytes - limit / 4)); // the quarter is the reserve
         }
 
         @Override

@@ -26,7 +26,9 @@ import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.Failures;
 import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.Workers;
 import kvstore.production.node.Supervision;
 import kvstore.production.settings.SettingsClient;
@@ -57,6 +59,7 @@ public final class EtcdServer implements Closeable {
     private final ScheduledExecutorService reclaiming =
             Executors.newSingleThreadScheduledExecutor(Workers.named("kv-etcd-memory"));
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
+    private final Leases leases = new Leases(MemoryBudget.OF_PROCESS);
     private final HistoryRetention retention = new HistoryRetention();
 
     EtcdServer(
@@ -70,7 +73,8 @@ public final class EtcdServer implements Closeable {
         this.node = clusterNode.control();
         ExtensionHost host = node.extension();
         Identity identity = new Identity(clusterNode.status(), host::term);
-        CallMemory memory = new CallMemory(heapBytes / 4, System::nanoTime, log);
+        CallMemory memory =
+                new CallMemory(Math.min(heapBytes / 4, leases.budget().limit()), leases, System::nanoTime, log);
         this.backend = new Backend(host, node::knowsSettings);
         WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8, log);
         this.dispatcher = new Dispatcher(
@@ -176,5 +180,6 @@ public final class EtcdServer implements Closeable {
         snapshots.close();
         Workers.close(watching);
         backend.close();
+        leases.close();
     }
 }

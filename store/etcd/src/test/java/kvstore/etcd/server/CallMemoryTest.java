@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kvstore.etcd.mvcc.EtcdError;
+import kvstore.net.link.Lease;
+import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.Workers;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +28,8 @@ class CallMemoryTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
-    private final CallMemory memory = new CallMemory(LIMIT, nanos::get, new LimitLog(warnings::add));
+    private final Leases leases = new Leases(new MemoryBudget(LIMIT, tick -> {}, new LimitLog(warning -> {})));
+    private final CallMemory memory = new CallMemory(LIMIT, leases, nanos::get, new LimitLog(warnings::add));
     private final AtomicBoolean isDisconnected = new AtomicBoolean();
     private final CallMemory.Reservation first = memory.open(() -> isDisconnected.set(true));
     private final CallMemory.Reservation second = memory.open(() -> {});
@@ -206,5 +210,30 @@ class CallMemoryTest {
         first.hold(LIMIT / 4);
 
         assertThatThrownBy(() -> second.hold(1)).hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
+    }
+
+    @Test
+    void largeReadAndRequestsOfOtherProtocolsTakeTurns() {
+        Lease earlier = leases.forWork();
+        earlier.hold(LIMIT);
+        CallMemory.Reservation call = memory.open(() -> {});
+        AtomicBoolean laterHasRun = new AtomicBoolean();
+
+        var read = call.runOrQueue(
+                () -> {
+                    call.hold(LIMIT);
+                    return true;
+                },
+                Runnable::run);
+        leases.forWork().await(LIMIT, () -> laterHasRun.set(true));
+        assertThat(read).isNotDone();
+
+        earlier.close();
+        memory.reclaim();
+        assertThat(read).isCompletedWithValue(true);
+        assertThat(laterHasRun).isFalse();
+
+        call.close();
+        assertThat(laterHasRun).isTrue();
     }
 }

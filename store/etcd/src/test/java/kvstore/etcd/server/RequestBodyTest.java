@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
+import kvstore.net.link.MemoryBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,7 +17,8 @@ class RequestBodyTest {
     private static final int MAX_BYTES = 100;
     private static final int MEMORY_BYTES = 1 << 20;
 
-    private final CallMemory memory = new CallMemory(MEMORY_BYTES, () -> 0, new LimitLog(warning -> {}));
+    private final CallMemory memory = new CallMemory(
+            MEMORY_BYTES, new Leases(new MemoryBudget(MEMORY_BYTES)), () -> 0, new LimitLog(warning -> {}));
     private final RequestBody stream = new RequestBody(true, MAX_BYTES, memory.open(() -> {}));
 
     private List<String> receive(String text, boolean isLast) {

@@ -99,10 +99,10 @@ public final class Authentication implements ServerInterceptor {
     void accepted(Channel connection) {
         if (protection.encryption().isOn()) {
             TlsAcceptor.addTo(connection, protection.encryption(), Listeners.HTTP_2);
-            Ends ends = new Ends(connection.localAddress(), connection.remoteAddress());
-            connections.put(ends, connection);
-            var _ = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));
         }
+        Ends ends = new Ends(connection.localAddress(), connection.remoteAddress());
+        connections.put(ends, connection);
+        var _ = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));
     }
 
     @Override
@@ -128,7 +128,8 @@ public final class Authentication implements ServerInterceptor {
                 Context.current().withValues(CALLER, caller, CONNECTION, remote), call, headers, next);
     }
 
-    private @Nullable Channel connectionOf(Attributes call) {
+    @Nullable
+    Channel connectionOf(Attributes call) {
         return connections.get(
                 new Ends(call.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), call.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
     }

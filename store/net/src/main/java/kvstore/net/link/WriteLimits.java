@@ -16,6 +16,9 @@ public record WriteLimits(int maxKeyBytes, int maxValueBytes, int maxWriteBytes)
     /** The maximum size of the client ID and sequence numbers, which are added to a write after it has been checked. */
     private static final int COMMIT_HEADER_BYTES = 33;
 
+    /** The approximate heap size of the objects for one change or condition, on its way through a server. */
+    private static final int OPERATION_MEMORY_BYTES = 200;
+
     public static WriteLimits of(HelloReply hello) {
         return new WriteLimits(
                 orElse(hello.getMaxKeyBytes(), OF_STORES.maxKeyBytes),
@@ -26,6 +29,17 @@ public record WriteLimits(int maxKeyBytes, int maxValueBytes, int maxWriteBytes)
     /** Returns the bytes that one change counts toward the write limit. */
     public static long bytes(int keyBytes, int valueBytes) {
         return (long) keyBytes + valueBytes + MessageSizes.CHANGE_OVERHEAD_BYTES;
+    }
+
+    /** Returns the memory that a write takes in addition to its request: a store copies it twice. */
+    public static long memory(long writeBytes, int operations) {
+        return 2 * writeBytes + (long) OPERATION_MEMORY_BYTES * operations;
+    }
+
+    /** Returns the message for a write whose touches would rewrite more than {@link MemoryBudget#maxTouchedBytes}. */
+    public static String touchRefusal(long touchedBytes) {
+        return "the touched entries are too large for this server's memory; touch fewer at a time, or give the server a"
+                + " larger heap: touchedBytes=" + touchedBytes;
     }
 
     public void check(int keyBytes, int valueBytes) {

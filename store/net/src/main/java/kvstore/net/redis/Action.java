@@ -17,8 +17,6 @@ sealed interface Action {
      * @param watches the keys whose {@link KeyStamp} is needed
      * @param decide computes the reply, and must validate everything before making changes. It may be called again with
      *     newer entries after a conflict
-     * @param parts per-key actions whose replies are summed, used if a cluster cannot execute this action atomically.
-     *     Empty if atomicity is required
      * @param advice appended to the error if the store rejects the write as invalid, which usually means too large
      */
     record OnEntries(
@@ -26,20 +24,19 @@ sealed interface Action {
             List<ByteString> finds,
             List<ByteString> watches,
             Function<WriteBuffer, Answer> decide,
-            Supplier<List<OnEntries>> parts,
             Effect effect,
             String advice)
             implements Action {
         OnEntries(List<ByteString> reads, List<ByteString> finds, Function<WriteBuffer, Answer> decide) {
-            this(reads, finds, List.of(), decide, List::of, Effect.ANY, "");
+            this(reads, finds, List.of(), decide, Effect.ANY, "");
         }
 
         OnEntries with(Effect known) {
-            return new OnEntries(reads, finds, watches, decide, parts, known, advice);
+            return new OnEntries(reads, finds, watches, decide, known, advice);
         }
 
         OnEntries withAdvice(String text) {
-            return new OnEntries(reads, finds, watches, decide, parts, effect, text);
+            return new OnEntries(reads, finds, watches, decide, effect, text);
         }
 
         boolean readOnly() {
@@ -92,11 +89,10 @@ sealed interface Action {
 
     /** Returns an action that needs a key's existence and expiry, but not its value. */
     static OnEntries onPresence(ByteString key, Function<WriteBuffer, Answer> decide) {
-        return onPresence(List.of(key), decide, List::of);
+        return onPresence(List.of(key), decide);
     }
 
-    static OnEntries onPresence(
-            List<ByteString> keys, Function<WriteBuffer, Answer> decide, Supplier<List<OnEntries>> parts) {
-        return new OnEntries(List.of(), keys, List.of(), decide, parts, Effect.ANY, "");
+    static OnEntries onPresence(List<ByteString> keys, Function<WriteBuffer, Answer> decide) {
+        return new OnEntries(List.of(), keys, decide);
     }
 }

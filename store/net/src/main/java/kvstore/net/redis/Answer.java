@@ -15,36 +15,50 @@ interface Answer {
 
     void write(RespWriter out);
 
+    /** Returns the approximate size of the values in this reply. */
+    default long bytes() {
+        return 0;
+    }
+
+    /** A reply that carries values. */
+    record Sized(long bytes, Answer content) implements Answer {
+        @Override
+        public void write(RespWriter out) {
+            content.write(out);
+        }
+    }
+
+    static long bytes(List<Answer> answers) {
+        long bytes = 0;
+        for (Answer answer : answers) {
+            bytes += answer.bytes();
+        }
+        return bytes;
+    }
+
     static Answer simple(String text) {
         return out -> out.simple(text);
     }
 
     static Answer integer(long value) {
-        return new Count(value);
-    }
-
-    /** An integer reply that can be summed. */
-    record Count(long value) implements Answer {
-        @Override
-        public void write(RespWriter out) {
-            out.integer(value);
-        }
-    }
-
-    /** Sums integer replies. If one reply is an error, returns that instead. */
-    static Answer sum(List<Answer> answers) {
-        long sum = 0;
-        for (Answer answer : answers) {
-            if (!(answer instanceof Count count)) {
-                return answer;
-            }
-            sum += count.value();
-        }
-        return integer(sum);
+        return out -> out.integer(value);
     }
 
     static Answer bulk(ByteString bytes) {
-        return out -> out.bulk(bytes);
+        return new Bulk(bytes);
+    }
+
+    /** A reply with one value. */
+    record Bulk(ByteString value) implements Answer {
+        @Override
+        public void write(RespWriter out) {
+            out.bulk(value);
+        }
+
+        @Override
+        public long bytes() {
+            return value.size();
+        }
     }
 
     static Answer strings(List<ByteString> values) {
@@ -55,10 +69,10 @@ interface Answer {
     }
 
     static Answer all(List<Answer> answers) {
-        return out -> {
+        return new Sized(bytes(answers), out -> {
             out.array(answers.size());
             answers.forEach(answer -> answer.write(out));
-        };
+        });
     }
 
     /**

@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import kvstore.net.StoreService;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.v1.Failure;
@@ -24,15 +24,12 @@ import kvstore.net.v1.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The read set of a batch of actions. Value sizes are unknown in advance, so values that exceed
- * the memory limit are dropped as they arrive.
+ * The read set of a batch of actions. Value sizes are unknown in advance, so values for which the batch has no memory
+ * are dropped as they arrive.
  */
 final class BatchReads {
-    /** The memory limit. Equal to the largest value, so that a single value always fits. */
-    static final int MAX_BYTES = 64 << 20;
-
-    /** Smaller values are not counted, because their total is insignificant. */
-    private static final int LARGE_BYTES = 64 << 10;
+    /** The approximate heap size of the request, the reply and the map entry for one key. */
+    private static final int KEY_BYTES = 256;
 
     /** A snapshot is lost only when the node that holds it fails. */
     private static final int SNAPSHOT_ATTEMPTS = 3;
@@ -47,7 +44,14 @@ final class BatchReads {
     /** The gets that {@link StoreService#findNow} could not serve. */
     private final List<Request> slow = new ArrayList<>();
 
-    private final AtomicLong largeBytes = new AtomicLong();
+    /** Tries to reserve a total size. */
+    private final LongPredicate memory;
+
+    /** Whether later actions can run in another batch, so that reading may stop at the first value that is dropped. */
+    private final boolean isDivisible;
+
+    /** The memory of all entries, including the dropped ones. */
+    private long bytes;
 
     /** {@code null} if the keys are read separately; otherwise the threads for {@link StoreService#getAtomically}. */
     private final @Nullable Executor snapshotReaders;
@@ -55,9 +59,17 @@ final class BatchReads {
     private boolean readOnly;
     private int inOrder;
 
-    private BatchReads(@Nullable Executor snapshotReaders, int expectedKeys) {
-        this.found = new HashMap<>(expectedKeys * 4 / 3 + 1);
+    private BatchReads(@Nullable Executor snapshotReaders, List<OnEntries> actions, LongPredicate memory) {
+        this.found = HashMap.newHashMap(keyCount(actions));
         this.snapshotReaders = snapshotReaders;
+        this.memory = memory;
+        this.isDivisible = actions.size() > 1;
+        this.bytes = overheadBytes(actions);
+    }
+
+    /** Returns the memory that reading takes apart from the values. */
+    static long overheadBytes(List<OnEntries> actions) {
+        return (long) KEY_BYTES * keyCount(actions);
     }
 
     /**
@@ -66,28 +78,39 @@ final class BatchReads {
      *
      * @param done called on the thread that reads the last entry, possibly before this method returns
      */
-    static void read(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
-        BatchReads reads = new BatchReads(null, keyCount(actions));
+    static void read(
+            RedisServer.Shared shared, List<OnEntries> actions, LongPredicate memory, Consumer<BatchReads> done) {
+        BatchReads reads = new BatchReads(null, actions, memory);
         reads.readOnly = actions.stream().allMatch(OnEntries::readOnly);
         if (reads.addAll(shared.service(), actions)) {
             reads.askForSlow(shared.service(), entries -> entries.addStamps(shared.service(), actions, done));
         } else {
-            readAtomically(shared, actions, done);
+            readAtomically(shared, actions, memory, done);
         }
     }
 
     /** Like {@link #read}, but reads all keys at one instant. The entries have no versions. */
-    static void readAtomically(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
-        readSnapshot(shared, actions, SNAPSHOT_ATTEMPTS, entries -> entries.addStamps(shared.service(), actions, done));
+    static void readAtomically(
+            RedisServer.Shared shared, List<OnEntries> actions, LongPredicate memory, Consumer<BatchReads> done) {
+        readSnapshot(
+                shared,
+                actions,
+                memory,
+                SNAPSHOT_ATTEMPTS,
+                entries -> entries.addStamps(shared.service(), actions, done));
     }
 
     private static void readSnapshot(
-            RedisServer.Shared shared, List<OnEntries> actions, int attempts, Consumer<BatchReads> done) {
-        BatchReads snapshot = new BatchReads(shared.readers(), keyCount(actions));
+            RedisServer.Shared shared,
+            List<OnEntries> actions,
+            LongPredicate memory,
+            int attempts,
+            Consumer<BatchReads> done) {
+        BatchReads snapshot = new BatchReads(shared.readers(), actions, memory);
         var _ = snapshot.addAll(shared.service(), actions);
         snapshot.askForSlow(shared.service(), entries -> {
             if (attempts > 1 && entries.hasLostSnapshot()) {
-                readSnapshot(shared, actions, attempts - 1, done);
+                readSnapshot(shared, actions, memory, attempts - 1, done);
             } else {
                 done.accept(entries);
             }
@@ -114,7 +137,7 @@ final class BatchReads {
         BatchReads later = null;
         for (OnEntries action : actions) {
             for (ByteString key : action.watches()) {
-                later = later == null ? new BatchReads(null, action.watches().size()) : later;
+                later = later == null ? new BatchReads(null, List.of(), memory) : later;
                 if (later.found.put(key, Found.getDefaultInstance()) == null && !key.isEmpty()) {
                     later.addSlow(
                             Get.newBuilder().setKey(key).setWithoutValue(true).setWithStamp(true));
@@ -143,7 +166,7 @@ final class BatchReads {
         // A key is read once, so an action that does not need its value must fetch it for a later one that does.
         Set<ByteString> valuesNeeded = null;
         ByteString last = null;
-        for (int i = 0; i < actions.size(); i++) {
+        for (int i = 0; i < actions.size() && !(isDivisible && !dropped.isEmpty()); i++) {
             OnEntries action = actions.get(i);
             if (inOrder == i && action.keyCount() == 0) {
                 inOrder++;
@@ -191,7 +214,7 @@ final class BatchReads {
         if (entry == null) {
             found.put(key, Found.getDefaultInstance());
             addSlow(Get.newBuilder().setKey(key).setWithoutValue(!value));
-        } else if (value && isTooMuch(entry)) {
+        } else if (value && !admit(entry)) {
             dropped.add(key);
         } else {
             found.put(key, value ? entry : StoreService.withoutValue(entry));
@@ -215,8 +238,10 @@ final class BatchReads {
         AtomicInteger missing = new AtomicInteger(slow.size());
         Consumer<Reply> receiver = reply -> {
             int place = (int) reply.getId();
-            if (!isTooMuch(reply.getFound())) {
-                replies.set(place, reply);
+            synchronized (this) {
+                if (admit(reply.getFound())) {
+                    replies.set(place, reply);
+                }
             }
             if (missing.decrementAndGet() == 0) {
                 for (int i = 0; i < slow.size(); i++) {
@@ -245,9 +270,25 @@ final class BatchReads {
         }
     }
 
-    private boolean isTooMuch(Found entry) {
+    /** Charges a value, and returns whether it may be kept. */
+    private boolean admit(Found entry) {
         int size = entry.getValue().size();
-        return size > LARGE_BYTES && largeBytes.addAndGet(size) > MAX_BYTES;
+        bytes += size;
+        return size == 0 || memory.test(bytes);
+    }
+
+    /** Returns the memory that all entries need, including the dropped ones. */
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns the memory of the entries that were kept. */
+    long keptBytes() {
+        return dropped.isEmpty()
+                ? bytes
+                : found.values().stream()
+                        .mapToLong(entry -> KEY_BYTES + entry.getValue().size())
+                        .sum();
     }
 
     /** Returns the number of leading actions for which no value was dropped. */
@@ -271,9 +312,7 @@ final class BatchReads {
         if (entry != null) {
             return entry;
         }
-        if (dropped.contains(key)) {
-            throw tooMuch();
-        }
+
         Failure failure = failed.get(key);
         if (failure == null) {
             throw new IllegalStateException("the command did not declare that it reads this key: key=" + key);
@@ -284,10 +323,5 @@ final class BatchReads {
     /** Like {@link #get}, for a watched key. The entry has a stamp, and no value. */
     Found stamped(ByteString key) {
         return Objects.requireNonNull(stamps).get(key);
-    }
-
-    static CommandException tooMuch() {
-        return new CommandException(
-                "ERR the values have more than " + MAX_BYTES + " bytes together; ask for fewer keys at a time");
     }
 }

@@ -13,12 +13,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.Listeners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,12 +26,10 @@ import org.slf4j.LoggerFactory;
  * ({@link OptimisticBatch}), and their replies are sent together.
  *
  * <p><b>Memory.</b> If a client does not read its replies, the server first stops executing its commands and then stops
- * reading from it: see {@link RedisServer#MAX_HELD_BYTES}. That alone would deadlock a client that sends a whole
- * pipeline before it reads the first reply. So the limit on buffered commands doubles for each second in which the
- * client reads nothing, until the pipeline fits or {@link ClientMemory} disconnects the client.
+ * reading from it; see {@link ClientBuffers}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client is gone
-final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientMemory.Holder {
+final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     /** The maximum number of commands in a batch. */
@@ -41,20 +38,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     private static final int TYPICAL_REPLY_BYTES = 128;
     private static final int FULL_BUFFER_BYTES = 256 << 10;
 
-    /** Smaller changes in memory use are not reported to {@link ClientMemory}. */
-    private static final int NOTABLE_BYTES = 64 << 10;
-
     private static final int SECONDS_TO_LEAVE = 1;
-
-    /**
-     * A client that reads no reply for this long, while its commands are not read either, is assumed to be blocked in a
-     * write.
-     */
-    private static final int STALL_SECONDS = 1;
 
     private final Interpreter interpreter;
     private final ServerInfo info;
-    private final ClientMemory memory;
+    private final ClientBuffers buffers;
+    private final FlushGate gate;
+    private final Runnable executeLater;
     private final SocketChannel channel;
     private final ClientLoop loop;
     private final CommandDecoder decoder;
@@ -67,36 +57,34 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     /** The actions that are executing or prepared for execution. */
     private final List<Action> actions = new ArrayList<>();
 
-    /** Replies that have not been sent yet. */
-    private final Queue<Answer> answers = new ArrayDeque<>();
-
-    /** The size of the commands received since the connection was last idle. */
+    /** The size of the commands in {@link #waiting}. */
     private long waitingBytes;
 
-    /** Reading is suspended when {@link #waitingBytes} exceeds this limit. */
-    private long maxWaitingBytes = RedisServer.MAX_HELD_BYTES;
+    /** The size of all complete commands that have no reply yet, and of the open transaction. */
+    private long receivedBytes;
 
-    /** The memory use last reported. Other threads read it, and reset it when they disconnect this client. */
-    private final AtomicLong heldBytes = new AtomicLong();
-
-    /** The number of replies written to the channel. */
-    private long sentReplies;
+    /** The number of actions in the next batch. It falls if only some fitted, because the others were read in vain. */
+    private int together = MAX_TOGETHER;
 
     private boolean running;
     private boolean proceeding;
     private boolean draining;
     private boolean ended;
-    private boolean awaitsSending;
-    private boolean stallCheckScheduled;
 
     ClientConnection(RedisServer.Shared shared, AuthState access, SocketChannel channel, CommandDecoder decoder) {
         this.interpreter = shared.interpreter();
         this.info = shared.info();
-        this.memory = shared.memory();
+        this.buffers = new ClientBuffers(shared, channel, this::regulateInput);
         this.channel = channel;
         this.loop = new ClientLoop(channel);
+        this.gate = shared.gate();
+        this.executeLater = () -> loop.runLater(this::execute);
         this.decoder = decoder;
         this.session = info.connected(addressOf(channel), access);
+        decoder.afterRead(() -> {
+            buffers.progressed();
+            regulateInput();
+        });
     }
 
     private static String addressOf(SocketChannel channel) {
@@ -110,34 +98,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             return;
         }
         waiting.add(message);
-        waitingBytes += message instanceof CommandException ? 0 : CommandDecoder.bytes(words(message));
-        if (waitingBytes > maxWaitingBytes) {
-            channel.config().setAutoRead(false);
-            scheduleStallCheck();
-        }
+        long bytes = message instanceof CommandException ? 0 : CommandDecoder.bytes(words(message));
+        waitingBytes += bytes;
+        receivedBytes += bytes;
     }
 
-    private void scheduleStallCheck() {
-        if (!stallCheckScheduled) {
-            stallCheckScheduled = true;
-            long backlog = channel.bytesBeforeWritable();
-            long sent = sentReplies;
-            channel.eventLoop().schedule(() -> resumeIfStalled(backlog, sent), STALL_SECONDS, TimeUnit.SECONDS);
-        }
-    }
-
-    /** Resumes reading if the client has consumed no reply since the check was scheduled. */
-    private void resumeIfStalled(long earlierBacklog, long earlierSentReplies) {
-        stallCheckScheduled = false;
-        if (!channel.isActive() || draining || ended || channel.config().isAutoRead()) {
-            return;
-        }
-        boolean progressed = sentReplies != earlierSentReplies || channel.bytesBeforeWritable() != earlierBacklog;
-        if (channel.isWritable() || progressed) {
-            scheduleStallCheck();
-        } else {
-            maxWaitingBytes = 2 * waitingBytes;
-            channel.config().setAutoRead(true);
+    /** Charges the input, and suspends or resumes reading. */
+    private void regulateInput() {
+        if (!ended && channel.isActive()) {
+            boolean hasCommands = !waiting.isEmpty() || !actions.isEmpty();
+            boolean mayRead = buffers.mayReceive(decoder.heldBytes() + receivedBytes, hasCommands);
+            channel.config().setAutoRead(mayRead && !draining);
         }
     }
 
@@ -166,10 +137,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         waiting.clear();
-        answers.clear();
         session.finish();
         info.disconnected(session);
-        report(0);
+        closeBuffersIfIdle();
+    }
+
+    /** A running batch still holds its commands. */
+    private void closeBuffersIfIdle() {
+        if (!running && !channel.isActive()) {
+            buffers.close();
+        }
     }
 
     /** Closes the connection. I/O errors such as a reset are routine; other errors are logged. */
@@ -187,7 +164,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     /** Replies to the commands already received, then closes the connection. */
     void drain() {
         draining = true;
-        if (!running && waiting.isEmpty() && actions.isEmpty() && answers.isEmpty()) {
+        if (!running && waiting.isEmpty() && actions.isEmpty()) {
             // Close only after the last replies have been flushed.
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         } else {
@@ -202,48 +179,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             return; // Reentrant call: a command completed synchronously, and the loop below continues.
         }
         proceeding = true;
-        sendAnswers();
-        while (!running && answers.isEmpty() && channel.isWritable() && (!actions.isEmpty() || prepareSome())) {
+        while (!running && channel.isWritable() && (!actions.isEmpty() || prepareSome())) {
             running = true;
             execute();
-            sendAnswers();
         }
         proceeding = false;
         channel.flush();
-        if (!running && actions.isEmpty() && answers.isEmpty()) {
-            endOrReadOn();
-        }
-        reportHeld();
-    }
-
-    private void reportHeld() {
-        if (!channel.isActive() || channel.isOutputShutdown()) {
-            return; // The buffer sizes of a closing channel are meaningless.
-        }
-        long unsentBytes = channel.isWritable()
-                ? RedisServer.UNSENT.high() - channel.bytesBeforeUnwritable()
-                : RedisServer.UNSENT.low() + channel.bytesBeforeWritable();
-        report(decoder.heldBytes() + waitingBytes + session.heldBytes() + unsentBytes);
-        if (unsentBytes > NOTABLE_BYTES && !awaitsSending) {
-            awaitsSending = true;
-            // Report again after the flush: the client may read its replies without sending another command.
-            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> {
-                awaitsSending = false;
-                reportHeld();
-            });
-        }
-    }
-
-    private void endOrReadOn() {
-        if (session.isEnding() || (draining && waiting.isEmpty())) {
+        if (!running && actions.isEmpty() && (session.isEnding() || (draining && waiting.isEmpty()))) {
             end();
-        } else if (waiting.isEmpty()) {
-            waitingBytes = 0;
-            maxWaitingBytes = RedisServer.MAX_HELD_BYTES;
-            if (!draining) {
-                channel.config().setAutoRead(true);
-            }
         }
+        regulateInput();
     }
 
     /**
@@ -268,28 +213,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         });
     }
 
-    private void report(long bytes) {
-        long now = bytes < NOTABLE_BYTES ? 0 : bytes;
-        if (Math.abs(now - heldBytes.get()) >= NOTABLE_BYTES) {
-            memory.changed(this, heldBytes.getAndSet(now), now);
-        }
-    }
-
-    @Override
-    public long heldBytes() {
-        return heldBytes.get();
-    }
-
-    /**
-     * Closes the connection and stops counting its memory immediately. Otherwise it would be chosen for eviction again
-     * until the close completes.
-     */
-    @Override
-    public void disconnect() {
-        Listeners.abort(channel);
-        memory.changed(this, heldBytes.getAndSet(0), 0);
-    }
-
     /** Prepares the next batch of commands. Returns {@code false} if there are none. */
     private boolean prepareSome() {
         while (!waiting.isEmpty() && actions.size() < MAX_TOGETHER && !session.isEnding()) {
@@ -305,6 +228,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
                 break;
             }
             waiting.remove();
+            waitingBytes -= CommandDecoder.bytes(words);
             actions.add(interpreter.action(words, session));
             if (alone) {
                 break;
@@ -319,6 +243,25 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     }
 
     private void execute() {
+        if (!gate.tryEnter(executeLater)) {
+            return;
+        }
+        try {
+            start();
+        } catch (RuntimeException | Error e) {
+            stopRunning(); // the connection is closed next, and must not keep a flush waiting
+            throw e;
+        }
+    }
+
+    private void stopRunning() {
+        if (running) {
+            running = false;
+            gate.leave();
+        }
+    }
+
+    private void start() {
         if (actions.get(0) instanceof Action.Slow slow) {
             Callbacks.whenDone(slow.work().get(), (answer, failure) -> {
                 Answer told = answer == null ? RedisErrors.of(failure).answer() : answer;
@@ -326,44 +269,46 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             });
             return;
         }
-        List<Action.OnEntries> together = new ArrayList<>(actions.size());
-        for (Action action : actions) {
-            together.add((Action.OnEntries) action);
+        int count = Math.min(actions.size(), together);
+        List<Action.OnEntries> batch = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            batch.add((Action.OnEntries) actions.get(i));
         }
-        OptimisticBatch.start(session.access().shared(), loop, together, this::finish);
+        OptimisticBatch.start(session.access().shared(), loop, batch, answers -> {
+            together = answers.size() < count ? answers.size() : Math.min(MAX_TOGETHER, together + together / 2 + 1);
+            finish(answers);
+        });
     }
 
     private void finish(List<Answer> some) {
         info.executed(some.size());
         session.markActive();
         actions.subList(0, some.size()).clear();
-        answers.addAll(some);
-        running = false;
+        if (actions.isEmpty()) {
+            receivedBytes = waitingBytes + session.heldBytes();
+        }
+        stopRunning();
+        closeBuffersIfIdle();
+        send(some);
         proceed();
     }
 
-    /**
-     * Serializes replies only while the channel is writable, because large replies take no extra memory until they are
-     * serialized.
-     */
-    private void sendAnswers() {
-        while (!answers.isEmpty() && channel.isWritable()) {
+    private void send(List<Answer> answers) {
+        Iterator<Answer> rest = answers.iterator();
+        while (rest.hasNext() && channel.isActive()) {
             ByteBuf out = channel.alloc().buffer(TYPICAL_REPLY_BYTES * answers.size());
             writer.to(out);
             try {
-                while (!answers.isEmpty() && out.readableBytes() < FULL_BUFFER_BYTES) {
-                    answers.remove().write(writer);
-                    sentReplies++;
+                while (rest.hasNext() && out.readableBytes() < FULL_BUFFER_BYTES) {
+                    Answer answer = rest.next();
+                    out.ensureWritable((int) answer.bytes()); // growing in steps would copy a large reply repeatedly
+                    answer.write(writer);
                 }
             } catch (RuntimeException | Error e) {
                 out.release(); // growing the buffer may have failed
                 throw e;
             }
-            boolean full = out.readableBytes() >= FULL_BUFFER_BYTES;
-            channel.write(out);
-            if (full) {
-                channel.flush();
-            }
+            buffers.send(out);
         }
     }
 }

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory budget for all client buffers: partially received commands and unread replies. When it is exceeded, the
- * client that uses the most is disconnected, so that the others can continue. Thread-safe.
+ * Bounds the commands of the clients that backpressure cannot stop, because they send a whole pipeline before they read
+ * a reply. When the limit is exceeded, the client that uses the most is disconnected, so that the others can continue.
+ * Thread-safe.
  */
 final class ClientMemory {
     /** A client that uses buffer memory. */

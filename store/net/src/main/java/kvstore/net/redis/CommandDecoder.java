@@ -26,6 +26,7 @@ final class CommandDecoder extends ByteToMessageDecoder implements CommandReader
     /** The output list of the current {@code decode} call. */
     private List<Object> decoded = new ArrayList<>();
 
+    private Runnable afterRead = () -> {};
     private boolean failed;
 
     CommandDecoder(int maxWordBytes, long maxCommandBytes) {
@@ -44,6 +45,24 @@ final class CommandDecoder extends ByteToMessageDecoder implements CommandReader
     /** Returns the memory used by the partially received command. */
     long heldBytes() {
         return reader.heldBytes();
+    }
+
+    /** Sets a task that runs after each read from the socket, even if no command is complete. */
+    void afterRead(Runnable task) {
+        afterRead = task;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+        super.channelRead(context, message);
+        afterRead.run();
+    }
+
+    /** The superclass would read on until a command is complete, even while reading is suspended. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        discardSomeReadBytes();
+        context.fireChannelReadComplete();
     }
 
     @Override

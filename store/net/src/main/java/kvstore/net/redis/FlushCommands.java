@@ -23,8 +23,9 @@ import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
 
 /**
- * {@code FLUSHDB} and {@code FLUSHALL}, for administrators. Both delete the keys of a snapshot in batches, on a worker
- * thread. The deletion is not atomic: other clients see it progress, and keys that are created meanwhile survive.
+ * {@code FLUSHDB} and {@code FLUSHALL}, for administrators. If the service cannot {@linkplain StoreService#clear delete
+ * all keys atomically}, they delete the keys of a snapshot in batches, while the {@link FlushGate} holds back the other
+ * commands of this server.
  */
 final class FlushCommands {
     private static final Set<String> FLAGS = Set.of(Command.WRITES, Command.ALONE);
@@ -54,8 +55,15 @@ final class FlushCommands {
         }
         StoreService service = session.access().shared().service();
         Caller caller = session.access().caller();
-        return new Action.Slow(() -> service.scanSnapshot(KeyRange.all())
-                .thenApplyAsync(snapshot -> new Flush(service, caller, name).run(snapshot), workers));
+        FlushGate gate = session.access().shared().gate();
+        return new Action.Slow(() -> service.clear().thenCompose(isCleared -> {
+            if (isCleared) {
+                Audit.act(caller, name, "deleted all keys");
+                return CompletableFuture.completedFuture(Answer.OK);
+            }
+            return gate.exclusively(() -> service.scanSnapshot(KeyRange.all())
+                    .thenApplyAsync(snapshot -> new Flush(service, caller, name).run(snapshot), workers));
+        }));
     }
 
     /** One execution of the command. */

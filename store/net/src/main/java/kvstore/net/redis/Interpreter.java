@@ -76,7 +76,7 @@ final class Interpreter {
         }
         try {
             if (transaction != null && !AT_ONCE.contains(command.name())) {
-                transaction.add(words);
+                transaction.add(words, session.access().shared().maxCommandBytes());
                 return Action.answer(Answer.QUEUED);
             }
             return command.prepare(words, session);

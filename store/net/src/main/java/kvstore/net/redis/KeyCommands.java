@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.redis.Command.Keys;
@@ -22,7 +21,7 @@ final class KeyCommands {
     static List<Command> all() {
         return List.of(
                 new Command("del", -2, Set.of(Command.WRITES), Keys.ALL, (words, session) -> delete(keys(words))),
-                new Command("unlink", -2, WRITES, Keys.ALL, (words, session) -> unlink(keys(words))),
+                new Command("unlink", -2, WRITES, Keys.ALL, (words, session) -> delete(keys(words))),
                 new Command("exists", -2, READS, Keys.ALL, (words, session) -> count(words)),
                 new Command("touch", -2, READS, Keys.ALL, (words, session) -> count(words)),
                 new Command("type", 2, READS, Keys.FIRST, (words, session) -> {
@@ -69,26 +68,7 @@ final class KeyCommands {
     }
 
     private static OnEntries delete(List<ByteString> keys) {
-        return delete(keys, List::of)
-                .withAdvice(
-                        "; DEL is atomic, so no key was deleted: send smaller DELs, or UNLINK, which is split as needed");
-    }
-
-    private static OnEntries unlink(List<ByteString> keys) {
-        return delete(
-                keys,
-                () -> keys.size() > 1
-                        ? keys.stream()
-                                .distinct()
-                                .map(key -> unlink(List.of(key)))
-                                .toList()
-                        : List.of());
-    }
-
-    private static OnEntries delete(List<ByteString> keys, Supplier<List<OnEntries>> parts) {
-        return Action.onPresence(
-                keys,
-                draft -> {
+        return Action.onPresence(keys, draft -> {
                     int deleted = 0;
                     for (ByteString key : keys) {
                         if (draft.get(key).hasValue()) {
@@ -97,8 +77,8 @@ final class KeyCommands {
                         }
                     }
                     return Answer.integer(deleted);
-                },
-                parts);
+                })
+                .withAdvice("; the command is atomic, so no key was deleted: name fewer keys at a time");
     }
 
     /** A key that is named twice counts twice. */
@@ -107,8 +87,7 @@ final class KeyCommands {
         return Action.onPresence(
                 keys,
                 draft -> Answer.integer(
-                        keys.stream().filter(key -> draft.get(key).hasValue()).count()),
-                List::of);
+                        keys.stream().filter(key -> draft.get(key).hasValue()).count()));
     }
 
     /** Reports the TTL or the deadline of a key, rounded to the unit. */

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.net.Slots;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Lease;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.WriteLimits;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.v1.Change;
@@ -30,11 +32,21 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Order.</b> The commands take effect in their order, because the write is atomic, even across shards, and
  * validates the reads; see {@link TentativeResults}. A batch that changes nothing reads its keys one after the other,
  * or else from a snapshot. A batch that has to be split runs its parts one after the other.
+ *
+ * <p><b>Memory.</b> The batch holds its values, replies and write in a {@link Lease}. If they do not fit, it drops them,
+ * waits for the size that it has found, and starts again. It holds nothing while it waits for a key or for a part.
  */
 final class OptimisticBatch {
+    private static final int MAX_SHARD_VALUE_BYTES = 1 << 20;
+
     private final RedisServer.Shared shared;
     private final ClientLoop loop;
     private final List<OnEntries> actions;
+    private final Lease lease;
+
+    /** The limit on the lease. A pipeline gets only a share, unless splitting it would copy one value many times. */
+    private final long maxBytes;
+
     private Consumer<List<Answer>> done;
 
     /** Whether this run is a client's pipeline that has not tried to write yet. */
@@ -53,6 +65,10 @@ final class OptimisticBatch {
         this.shared = shared;
         this.loop = loop;
         this.actions = actions;
+        this.lease = shared.leases().forWork();
+        this.maxBytes = actions.size() == 1 || patchOneKey(actions)
+                ? shared.maxReplyBytes()
+                : shared.leases().budget().shareBytes();
         this.done = done;
     }
 
@@ -152,22 +168,50 @@ final class OptimisticBatch {
     }
 
     private void read() {
-        BatchReads.read(shared, actions, entries -> loop.run(step(() -> decide(entries))));
+        long overheadBytes = BatchReads.overheadBytes(actions);
+        if (tryHold(overheadBytes)) {
+            BatchReads.read(shared, actions, this::tryHold, entries -> loop.run(step(() -> decide(entries))));
+        } else {
+            makeRoom(overheadBytes, actions.size() / 2);
+        }
+    }
+
+    private boolean tryHold(long bytes) {
+        return bytes <= maxBytes && lease.tryHold(bytes);
+    }
+
+    /**
+     * Continues a batch that does not fit: with fewer actions if it is too large, and otherwise once the memory is free.
+     *
+     * @param fewer the number of leading actions that may fit
+     */
+    private void makeRoom(long bytes, int fewer) {
+        if (bytes <= maxBytes) {
+            lease.await(bytes + bytes / 8, this::again); // a value may grow meanwhile
+        } else if (actions.size() > 1) {
+            startPart(actions.subList(0, Math.max(1, fewer)), this::finish);
+        } else {
+            finish(List.of(Answer.error("ERR " + MemoryBudget.refusal(bytes, maxBytes))));
+        }
     }
 
     private void decide(BatchReads entries) {
         int possible = entries.possible(actions);
-        if (possible == 0 && actions.size() > 1) {
-            startPart(actions.subList(0, 1), this::finish);
+        if (possible == 0) {
+            makeRoom(entries.bytes(), 1);
             return;
         }
-        TentativeResults decisions = new TentativeResults(actions.subList(0, Math.max(1, possible)), entries);
-        if (decisions.hasChanges() && entries.isAtomic()) {
+        TentativeResults decisions = new TentativeResults(actions.subList(0, possible), entries);
+        long bytes = decisions.bytes(entries.keptBytes());
+        if (!tryHold(bytes)) {
+            makeRoom(bytes, (int) Math.min(possible / 2, possible * maxBytes / bytes));
+        } else if (decisions.hasChanges() && entries.isAtomic()) {
             again(); // The keys have changed since the first read, and the write needs their versions.
         } else if (decisions.hasChanges()) {
             submit(decisions);
         } else if (decisions.needsValidation() && !entries.isAtomic()) {
-            BatchReads.readAtomically(shared, actions, snapshot -> loop.run(step(() -> decide(snapshot))));
+            BatchReads.readAtomically(
+                    shared, actions, this::tryHold, snapshot -> loop.run(step(() -> decide(snapshot))));
         } else {
             finish(decisions.answers());
         }
@@ -175,17 +219,29 @@ final class OptimisticBatch {
 
     private void submit(TentativeResults decisions) {
         Write write = decisions.write();
+        if (shared.service().isSharded() && decisions.actions().size() > 1 && mayRewriteTooMuch(write)) {
+            split(decisions.actions(), decisions.actions().size() / 2);
+            return;
+        }
         if (isNewPipeline && shared.service().isSharded() && queuesForLocks(write)) {
             return;
         }
         Consumer<Reply> receiver = reply -> loop.run(step(() -> written(write, reply, decisions)));
         try {
-            checkSize(write);
+            checkSize(decisions.changedBytes());
         } catch (IllegalArgumentException e) {
             receiver.accept(Failures.reply(0, Failures.of(e)));
             return;
         }
         shared.service().ask(List.of(Request.newBuilder().setWrite(write).build()), receiver);
+    }
+
+    /** A shard cannot refuse its part of a two-phase commit for the size of its touches, so assume the largest values. */
+    private boolean mayRewriteTooMuch(Write write) {
+        long touches = write.getChangesList().stream()
+                .filter(change -> change.getKind() == Change.Kind.TOUCH)
+                .count();
+        return touches * MAX_SHARD_VALUE_BYTES > shared.leases().budget().maxTouchedBytes((int) touches);
     }
 
     /** Queues this run if its write may span shards, and has a key of another such pipeline. Returns whether it did. */
@@ -202,20 +258,20 @@ final class OptimisticBatch {
         OverlappingWrites overlapping = shared.contended().overlapping;
         beforeDone(() -> overlapping.remove(keys));
         OptionalLong group = overlapping.add(keys);
-        group.ifPresent(number -> shared.contended().enterGroup(number, this));
+        if (group.isPresent()) {
+            lease.hold(0);
+            shared.contended().enterGroup(group.getAsLong(), this);
+        }
         return group.isPresent();
     }
 
-    /**
-     * Rejects an oversized write. A few short commands such as {@code COPY} and {@code SETRANGE} can produce gigabytes,
-     * which a node must not try to forward.
-     */
-    private static void checkSize(Write write) {
-        long bytes = 0;
-        for (Change change : write.getChangesList()) {
-            bytes += WriteLimits.bytes(change.getKey().size(), change.getValue().size());
+    /** A few short commands such as {@code SETRANGE} can produce a huge write, which a node must not try to forward. */
+    private void checkSize(long writeBytes) {
+        WriteLimits.OF_STORES.checkWrite(writeBytes);
+        long maxWriteBytes = shared.leases().budget().maxRequestBytes();
+        if (writeBytes > maxWriteBytes) {
+            throw new IllegalArgumentException(MemoryBudget.refusal(writeBytes, maxWriteBytes));
         }
-        WriteLimits.OF_STORES.checkWrite(bytes);
     }
 
     private void written(Write write, Reply reply, TentativeResults decisions) {
@@ -224,7 +280,7 @@ final class OptimisticBatch {
             retry(key(refused, write), decisions);
         } else if (!reply.hasFailure()) {
             finish(decisions.answers());
-        } else if (!nothingDone(reply.getFailure()) || !resubmit(reply.getFailure(), decisions.actions())) {
+        } else if (!nothingDone(reply.getFailure()) || !resubmit(decisions.actions())) {
             Failure.Builder failure = reply.getFailure().toBuilder();
             if (failure.getReason() == Failure.Reason.INVALID) { // the batch is down to one action
                 failure.setMessage(
@@ -248,22 +304,17 @@ final class OptimisticBatch {
         } else if (endOfTurn != null) {
             read(); // Conflict with a client that was not queued for the key.
         } else {
+            lease.hold(0);
             shared.contended().enter(new ContendedKeys.Key(shared.claim(), key), this);
         }
     }
 
     /** Continues a batch whose write the service has rejected. Returns false if there is no other way to execute it. */
-    private boolean resubmit(Failure failure, List<OnEntries> all) {
+    private boolean resubmit(List<OnEntries> all) {
         if (all.size() > 1) {
             split(all, all.size() / 2); // Bisect: one command is invalid, or the batch is too large.
-            return true;
         }
-        List<OnEntries> parts = all.get(0).parts().get();
-        if (parts.isEmpty() || failure.getReason() == Failure.Reason.DENIED) {
-            return false;
-        }
-        startPart(parts, counts -> finish(List.of(Answer.sum(counts))));
-        return true;
+        return all.size() > 1;
     }
 
     /**
@@ -286,8 +337,8 @@ final class OptimisticBatch {
     /** Executes the actions before an index, and then the others. */
     private void split(List<OnEntries> all, int at) {
         startPart(all.subList(0, at), first -> {
-            if (first.size() < at) {
-                finish(first); // large replies
+            if (first.size() < at || Answer.bytes(first) >= Lease.GRANULE_BYTES) {
+                finish(first); // large replies must not be held while the second part waits
                 return;
             }
             startPart(all.subList(at, all.size()), second -> {
@@ -299,6 +350,7 @@ final class OptimisticBatch {
     }
 
     private void startPart(List<OnEntries> some, Consumer<List<Answer>> then) {
+        lease.hold(0);
         OptimisticBatch part = new OptimisticBatch(shared, loop, some, then);
         if (endOfTurn != null) {
             part.endOfTurn = () -> {}; // This run already holds the key, so the part must not queue for it.
@@ -311,6 +363,8 @@ final class OptimisticBatch {
         if (endOfTurn != null) {
             endOfTurn.run();
         }
-        done.accept(answers);
+        try (lease) { // released last, when the connection holds the replies
+            done.accept(answers);
+        }
     }
 }

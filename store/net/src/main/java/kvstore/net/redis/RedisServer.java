@@ -31,7 +31,9 @@ import kvstore.net.KvServer;
 import kvstore.net.PatientService;
 import kvstore.net.Protection;
 import kvstore.net.StoreService;
+import kvstore.net.link.Leases;
 import kvstore.net.link.Listeners;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.TlsAcceptor;
 import kvstore.net.link.Workers;
 import org.slf4j.Logger;
@@ -54,22 +56,13 @@ public final class RedisServer implements Closeable {
     private static final int NETWORK_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     /** Fits the largest value with its key, or many small values. */
-    static final long MAX_COMMAND_BYTES = Limits.MAX_VALUE_BYTES + (1 << 20);
+    private static final long MAX_COMMAND_BYTES = Limits.MAX_VALUE_BYTES + (1 << 20);
+
+    /** A reply is serialized into one buffer, whose size is an int. */
+    private static final long MAX_REPLY_BYTES = 1 << 30;
 
     /** Sized to a machine's memory and file descriptors. An idle client uses a few kilobytes. */
     static final int MAX_CLIENTS = 20_000;
-
-    /**
-     * The per-client limit on unread replies, and separately on queued commands. It is generous, because many
-     * applications pipeline thousands of commands before reading the first reply.
-     */
-    static final int MAX_HELD_BYTES = 32 << 20;
-
-    /**
-     * Execution of a client's commands pauses above the high watermark of unsent replies, and resumes below the low
-     * one.
-     */
-    static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(MAX_HELD_BYTES / 4, MAX_HELD_BYTES);
 
     /**
      * The state shared by all connections.
@@ -81,8 +74,10 @@ public final class RedisServer implements Closeable {
             StoreService detached,
             Interpreter interpreter,
             ServerInfo info,
+            Leases leases,
             ClientMemory memory,
             ContendedKeys contended,
+            FlushGate gate,
             Executor readers,
             Claim claim) {
         Shared as(Caller caller) {
@@ -91,14 +86,24 @@ public final class RedisServer implements Closeable {
                     detached.as(caller),
                     interpreter,
                     info,
+                    leases,
                     memory,
                     contended,
+                    gate,
                     readers,
                     caller.claim());
         }
 
         Shared with(StoreService other) {
-            return new Shared(other, detached, interpreter, info, memory, contended, readers, claim);
+            return new Shared(other, detached, interpreter, info, leases, memory, contended, gate, readers, claim);
+        }
+
+        long maxReplyBytes() {
+            return Math.min(MAX_REPLY_BYTES, leases.budget().limit());
+        }
+
+        long maxCommandBytes() {
+            return Math.min(MAX_COMMAND_BYTES, leases.budget().maxRequestBytes());
         }
     }
 
@@ -112,7 +117,7 @@ public final class RedisServer implements Closeable {
     private final Shared shared;
     private final Channel listening;
 
-    private RedisServer(StoreService service, InetSocketAddress address, Protection protection, long maxClientBytes)
+    private RedisServer(StoreService service, InetSocketAddress address, Protection protection, MemoryBudget budget)
             throws IOException {
         this.protection = protection;
         this.host = address.getHostString();
@@ -123,8 +128,10 @@ public final class RedisServer implements Closeable {
                 guarded,
                 new Interpreter(commands(info)),
                 info,
-                new ClientMemory(maxClientBytes),
+                new Leases(budget),
+                new ClientMemory(budget.limit() / 2),
                 new ContendedKeys(!(service instanceof PatientService)),
+                new FlushGate(),
                 readers,
                 Claim.UNCHECKED);
         this.loops =
@@ -154,16 +161,11 @@ public final class RedisServer implements Closeable {
     /** Starts a server on any host. With {@link Protection#NONE}, every client that reaches it has full access. */
     public static RedisServer start(StoreService service, String host, int port, Protection protection)
             throws IOException {
-        return new RedisServer(
-                service,
-                Address.toListenOn(host, port),
-                protection,
-                Runtime.getRuntime().maxMemory() / 4);
+        return new RedisServer(service, Address.toListenOn(host, port), protection, MemoryBudget.OF_PROCESS);
     }
 
-    /** @param maxClientBytes the buffer memory limit for all clients together */
-    static RedisServer start(StoreService service, String host, int port, long maxClientBytes) throws IOException {
-        return new RedisServer(service, Address.toListenOn(host, port), Protection.NONE, maxClientBytes);
+    static RedisServer start(StoreService service, String host, int port, MemoryBudget budget) throws IOException {
+        return new RedisServer(service, Address.toListenOn(host, port), Protection.NONE, budget);
     }
 
     private CommandTable commands(ServerInfo info) {
@@ -191,9 +193,10 @@ public final class RedisServer implements Closeable {
             return;
         }
         channel.closeFuture().addListener(closed -> limit.leave());
-        channel.config().setWriteBufferWaterMark(UNSENT);
+        int shareBytes = shared.leases().budget().shareBytes();
+        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(shareBytes / 4, shareBytes));
         connections.add(channel);
-        CommandDecoder decoder = new CommandDecoder(Limits.MAX_VALUE_BYTES, MAX_COMMAND_BYTES);
+        CommandDecoder decoder = new CommandDecoder(Limits.MAX_VALUE_BYTES, shared.maxCommandBytes());
         // TCP does not tell a client that has gone from one that has only half-closed, so both end the retries.
         AuthState access = new AuthState(
                 service instanceof PatientService patient
@@ -240,6 +243,7 @@ public final class RedisServer implements Closeable {
         Workers.close(workers);
         Workers.close(readers);
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(SECONDS_TO_DRAIN, TimeUnit.SECONDS);
+        shared.leases().close();
     }
 
     /** Logs accept failures. The acceptor before it in the pipeline pauses for a second after each one. */

@@ -4,21 +4,26 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.net.StoreService;
+import kvstore.net.link.Callbacks;
+import kvstore.net.link.Lease;
 import kvstore.net.redis.Command.Keys;
+import org.jspecify.annotations.Nullable;
 
 /** {@code KEYS}, {@code SCAN} and {@code DBSIZE}. Each iterates over a snapshot on a worker thread. */
 final class ScanCommands {
     private static final Set<String> FLAGS = Set.of(Command.READS, Command.ALONE);
 
-    /** The memory limit for the keys in one reply. */
-    private static final int MAX_KEYS_BYTES = 64 << 20;
+    /** The approximate heap size of a key in a reply, apart from its bytes. */
+    private static final int KEY_OVERHEAD_BYTES = 64;
 
     private static final int DEFAULT_COUNT = 10;
 
@@ -36,48 +41,92 @@ final class ScanCommands {
                         1,
                         FLAGS,
                         Keys.NONE,
-                        (words, session) -> slow(session, snapshot -> Answer.integer(KeyCount.of(snapshot)))),
+                        (words, session) -> slow(session, (snapshot, memory) -> Answer.integer(KeyCount.of(snapshot)))),
                 new Command("keys", 2, FLAGS, Keys.NONE, (words, session) -> {
                     GlobPattern pattern = new GlobPattern(words.get(1));
-                    return slow(session, snapshot -> keys(snapshot, pattern));
+                    return slow(session, (snapshot, memory) -> keys(snapshot, pattern, memory));
                 }),
                 new Command("scan", -2, FLAGS, Keys.NONE, (words, session) -> scan(words, session)));
     }
 
     private interface Look {
-        Answer at(Snapshot snapshot) throws IOException;
+        /** Returns {@code null} if the reply has to wait for the memory that was requested. */
+        @Nullable
+        Answer at(Snapshot snapshot, KeyMemory memory) throws IOException;
+    }
+
+    /** The memory for the keys of one reply. */
+    private static final class KeyMemory {
+        private final Lease lease;
+        private final long maxBytes;
+        private long bytes;
+
+        KeyMemory(RedisServer.Shared shared) {
+            this.lease = shared.leases().forWork();
+            this.maxBytes = shared.maxReplyBytes();
+        }
+
+        /** Charges a key, and returns whether it fits. */
+        boolean add(ByteString key) {
+            bytes += key.size() + KEY_OVERHEAD_BYTES;
+            return bytes <= maxBytes && lease.tryHold(bytes);
+        }
     }
 
     private Action slow(Session session, Look look) {
-        StoreService service = session.access().shared().service();
-        return new Action.Slow(
-                () -> service.scanSnapshot(KeyRange.all()).thenApplyAsync(snapshot -> look(snapshot, look), workers));
+        RedisServer.Shared shared = session.access().shared();
+        return new Action.Slow(() -> {
+            KeyMemory memory = new KeyMemory(shared);
+            CompletableFuture<Answer> answer = new CompletableFuture<>();
+            Callbacks.whenDone(answer, (done, failure) -> memory.lease.close());
+            attempt(shared.service(), look, memory, answer);
+            return answer;
+        });
     }
 
-    private static Answer look(Snapshot snapshot, Look look) {
+    private void attempt(StoreService service, Look look, KeyMemory memory, CompletableFuture<Answer> answer) {
+        CompletableFuture<Optional<Answer>> looked =
+                service.scanSnapshot(KeyRange.all()).thenApplyAsync(snapshot -> look(snapshot, look, memory), workers);
+        Callbacks.whenDone(looked, answer, (found, failure) -> {
+            if (failure != null) {
+                answer.completeExceptionally(failure);
+            } else if (found.isPresent()) {
+                answer.complete(found.get());
+            } else {
+                long bytes = memory.bytes + memory.bytes / 8; // keys may be added meanwhile
+                memory.bytes = 0;
+                memory.lease.await(bytes, () -> workers.execute(() -> attempt(service, look, memory, answer)));
+            }
+        });
+    }
+
+    private static Optional<Answer> look(Snapshot snapshot, Look look, KeyMemory memory) {
         try (snapshot) {
-            return look.at(snapshot);
+            return Optional.ofNullable(look.at(snapshot, memory));
         } catch (IOException e) {
             throw new CompletionException(e);
         }
     }
 
-    private static Answer keys(Snapshot snapshot, GlobPattern pattern) throws IOException {
+    /** If the keys do not fit now, only measures them. */
+    private static @Nullable Answer keys(Snapshot snapshot, GlobPattern pattern, KeyMemory memory) throws IOException {
         List<ByteString> found = new ArrayList<>();
-        long bytes = 0;
+        boolean fits = true;
         try (Cursor cursor = snapshot.scan(KeyRange.prefix(pattern.prefix().toByteArray()))) {
             while (cursor.next()) {
                 ByteString key = ByteString.copyFrom(cursor.key());
                 if (pattern.matches(key)) {
-                    found.add(key);
-                    bytes += key.size() + 64L;
+                    fits &= memory.add(key);
+                    if (fits) {
+                        found.add(key);
+                    }
                 }
-                if (bytes > MAX_KEYS_BYTES) {
+                if (memory.bytes > memory.maxBytes) {
                     throw new CommandException("ERR too many keys match for one answer; use SCAN instead");
                 }
             }
         }
-        return Answer.strings(found);
+        return fits ? Answer.strings(found) : null;
     }
 
     private Action scan(List<ByteString> words, Session session) {
@@ -106,7 +155,8 @@ final class ScanCommands {
         }
         GlobPattern wanted = pattern;
         long most = count;
-        return slow(session, snapshot -> scan(snapshot, begin(snapshot, position, wanted), wanted, most));
+        return slow(
+                session, (snapshot, memory) -> scan(snapshot, begin(snapshot, position, wanted), wanted, most, memory));
     }
 
     /**
@@ -131,7 +181,8 @@ final class ScanCommands {
     }
 
     /** Examines at most {@code count} keys, even if none matches, so that the client gets a reply soon. */
-    private Answer scan(Snapshot snapshot, ByteString from, GlobPattern pattern, long count) throws IOException {
+    private Answer scan(Snapshot snapshot, ByteString from, GlobPattern pattern, long count, KeyMemory memory)
+            throws IOException {
         List<ByteString> found = new ArrayList<>();
         ByteString prefix = pattern.prefix();
         KeyRange all = KeyRange.prefix(prefix.toByteArray());
@@ -141,16 +192,16 @@ final class ScanCommands {
                     .close(); // permission check: a reply would leak information about another user's scan key
             return page(0, found);
         }
-        long bytes = 0;
+        boolean isFull = false;
         try (Cursor cursor = snapshot.scan(begun ? KeyRange.of(from.toByteArray(), all.to()) : all)) {
             for (long i = 0; cursor.next(); i++) {
                 ByteString key = ByteString.copyFrom(cursor.key());
-                if (i == count || bytes > MAX_KEYS_BYTES) {
+                if (i == count || isFull) {
                     return page(positions.at(cursor.key()), found);
                 }
                 if (pattern.matches(key)) {
                     found.add(key);
-                    bytes += key.size() + 64L;
+                    isFull = !memory.add(key);
                 }
             }
         }

@@ -144,16 +144,13 @@ final class StringCommands {
         List<ByteString> keys = IntStream.range(0, words.size() / 2)
                 .mapToObj(pair -> words.get(2 * pair + 1))
                 .toList();
-        return Action.onPresence(
-                keys,
-                draft -> {
-                    if (keys.stream().anyMatch(key -> draft.get(key).hasValue())) {
-                        return Answer.ZERO;
-                    }
-                    putPairs(draft, words);
-                    return Answer.ONE;
-                },
-                List::of);
+        return Action.onPresence(keys, draft -> {
+            if (keys.stream().anyMatch(key -> draft.get(key).hasValue())) {
+                return Answer.ZERO;
+            }
+            putPairs(draft, words);
+            return Answer.ONE;
+        });
     }
 
     private static void checkPairs(List<ByteString> words) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import kvstore.net.link.WriteLimits;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.v1.Write;
 
@@ -47,7 +48,7 @@ final class TentativeResults {
         try {
             draft.checkWasRead(action.reads());
             draft.checkWasRead(action.finds());
-            draft.checkSize(action.reads());
+
             return action.decide().apply(draft);
         } catch (CommandException e) {
             return e.answer();
@@ -63,6 +64,16 @@ final class TentativeResults {
 
     List<Answer> answers() {
         return answers;
+    }
+
+    /** Returns the memory of the replies, which share their values with the entries, and of the write. */
+    long bytes(long readBytes) {
+        long writeBytes = hasChanges() ? WriteLimits.memory(draft.changedBytes(), draft.changeCount()) : 0;
+        return Math.max(readBytes, Answer.bytes(answers)) + writeBytes;
+    }
+
+    long changedBytes() {
+        return draft.changedBytes();
     }
 
     boolean hasChanges() {

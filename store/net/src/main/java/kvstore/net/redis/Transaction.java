@@ -11,13 +11,12 @@ final class Transaction {
     private boolean broken;
 
     /** @throws CommandException if the transaction becomes too large */
-    void add(List<ByteString> command) {
+    void add(List<ByteString> command, long maxBytes) {
         bytes += CommandDecoder.bytes(command);
-        if (bytes > RedisServer.MAX_COMMAND_BYTES) {
+        if (bytes > maxBytes) {
             commands.clear();
             breakOff();
-            throw new CommandException(
-                    "ERR a transaction has at most " + RedisServer.MAX_COMMAND_BYTES + " bytes here; use several");
+            throw new CommandException("ERR a transaction has at most " + maxBytes + " bytes here; use several");
         }
         commands.add(command);
     }

@@ -70,7 +70,6 @@ final class TransactionCommands {
                 finds,
                 List.copyOf(watched.keySet()),
                 draft -> execute(draft, watched, actions),
-                List::of,
                 actions.stream().allMatch(OnEntries::readOnly) ? Action.Effect.NONE : Action.Effect.ANY,
                 "");
     }
@@ -109,6 +108,6 @@ final class TransactionCommands {
             keys.forEach(key -> session.watch(key, draft.stamp(key)));
             return Answer.OK;
         };
-        return new OnEntries(List.of(), List.of(), keys, remember, List::of, Action.Effect.NONE, "");
+        return new OnEntries(List.of(), List.of(), keys, remember, Action.Effect.NONE, "");
     }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import kvstore.net.link.WriteLimits;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Found;
@@ -106,17 +107,6 @@ final class WriteBuffer {
         }
     }
 
-    /** Rejects a command whose reply could use too much memory. Repeated keys count each time. */
-    void checkSize(List<ByteString> keys) {
-        long bytes = 0;
-        for (int i = 0; i < keys.size() && keys.size() > 1; i++) {
-            bytes += get(keys.get(i)).getValue().size();
-            if (bytes > BatchReads.MAX_BYTES) {
-                throw BatchReads.tooMuch();
-            }
-        }
-    }
-
     /** @param ttlMillis a TTL, {@link #KEEP} or {@link #FOR_EVER} */
     void put(ByteString key, ByteString value, long ttlMillis) {
         Change earlier = changes.get(key);
@@ -173,6 +163,15 @@ final class WriteBuffer {
         } else {
             add(Change.newBuilder().setKind(Change.Kind.TOUCH).setKey(key).setTtlMillis(ttlMillis));
         }
+    }
+
+    /** Returns the size of the changes, as it counts toward the limit of a write. */
+    long changedBytes() {
+        long bytes = 0;
+        for (Change change : changes.values()) {
+            bytes += WriteLimits.bytes(change.getKey().size(), change.getValue().size());
+        }
+        return bytes;
     }
 
     int changeCount() {

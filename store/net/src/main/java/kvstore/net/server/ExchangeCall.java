@@ -27,7 +27,7 @@ import kvstore.net.v1.Requests;
  *
  * <p><b>Memory.</b> The number of requests in flight is limited, and a request counts until its reply has been sent.
  * The next message is read only after all requests of the previous one are dispatched. So the server soon stops reading
- * from a client that reads no replies.
+ * from a client that reads no replies. {@link AdmittedRequests} charges the requests to the memory budget.
  *
  * <p><b>Threads.</b> All methods run on the connection's event loop, except {@link #answer}, which any thread may call.
  */
@@ -41,7 +41,8 @@ final class ExchangeCall implements StreamObserver<Requests> {
             Reason.UNAVAILABLE,
             "the server is being stopped, and has not done this; send it again, or to another server");
 
-    private final SnapshotRequests service;
+    private final AdmittedRequests admitted;
+    private final StreamMemory memory;
     private final ServerCallStreamObserver<Replies> client;
     private final EventExecutor loop;
     private final Consumer<ExchangeCall> onEnd;
@@ -53,6 +54,10 @@ final class ExchangeCall implements StreamObserver<Requests> {
     private List<Request> arrived = List.of();
     private int passedOn;
     private int unanswered;
+
+    /** The size of the replies that gRPC has taken, and may not have written yet. */
+    private long bufferedBytes;
+
     private boolean messageIsAskedFor;
     private boolean clientIsDone;
     private boolean heardSomething;
@@ -64,12 +69,13 @@ final class ExchangeCall implements StreamObserver<Requests> {
             SnapshotRequests service,
             ServerCallStreamObserver<Replies> client,
             EventExecutor loop,
-            ReplyMemory memory,
+            StreamMemory memory,
             Consumer<ExchangeCall> onEnd) {
-        this.service = service;
+        this.admitted = new AdmittedRequests(service, memory, this::answer);
+        this.memory = memory;
         this.client = client;
         this.loop = loop;
-        this.limit = new InFlightLimit(memory);
+        this.limit = new InFlightLimit(memory.budget());
         this.onEnd = onEnd;
         client.disableAutoRequest();
         client.setOnReadyHandler(this::send);
@@ -129,7 +135,7 @@ final class ExchangeCall implements StreamObserver<Requests> {
 
     private void readMore() {
         passOn();
-        limit.unanswered(ended ? 0 : unanswered);
+
         askForMessage();
     }
 
@@ -159,9 +165,10 @@ final class ExchangeCall implements StreamObserver<Requests> {
 
     private void ask(List<Request> requests) {
         if (closing) {
-            requests.forEach(request -> answer(Failures.reply(request.getId(), STOPPING)));
-        } else {
-            service.ask(requests, this::answer);
+            memory.answered(AdmittedRequests.bytes(requests));
+            requests.forEach(request -> admitted.deliver(Failures.reply(request.getId(), STOPPING)));
+        } else if (!ended) {
+            admitted.ask(requests);
         }
     }
 
@@ -181,14 +188,26 @@ final class ExchangeCall implements StreamObserver<Requests> {
     }
 
     private void send() {
-        while (!ended && client.isReady() && !replies.isEmpty()) {
+        while (!ended && isReady() && !replies.isEmpty()) {
             client.onNext(nextMessage());
         }
         if (ended) {
             replies.clear();
         }
+        admitted.retry();
         readMore();
         completeIfDone();
+    }
+
+    /** Returns whether gRPC has written the earlier replies, and if so releases their memory. */
+    private boolean isReady() {
+        boolean isReady = client.isReady();
+        memory.blocked(!isReady);
+        if (isReady && bufferedBytes > 0) {
+            memory.addReply(-bufferedBytes);
+            bufferedBytes = 0;
+        }
+        return isReady;
     }
 
     private Replies nextMessage() {
@@ -202,6 +221,7 @@ final class ExchangeCall implements StreamObserver<Requests> {
             messageBytes += bytes;
             message.addReplies(replies.remove());
         }
+        bufferedBytes += messageBytes;
         unanswered -= message.getRepliesCount();
         return message.build();
     }
@@ -217,7 +237,7 @@ final class ExchangeCall implements StreamObserver<Requests> {
         if (!ended) {
             ended = true;
             replies.clear();
-            limit.unanswered(0);
+            admitted.close();
             onEnd.accept(this);
         }
     }

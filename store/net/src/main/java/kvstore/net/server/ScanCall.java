@@ -8,7 +8,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import kvstore.Cursor;
 import kvstore.KeyRange;
@@ -17,6 +16,7 @@ import kvstore.net.Slots;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Lease;
 import kvstore.net.link.MessageSizes;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.Entry;
@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * The server side of a scan. Each message requests one page, and the next message is read once the client has consumed
  * that page. A client that half-closes the call still receives every page that it has requested.
  *
- * <p>The cursor counts against the {@link ReaderBudget}, and an unread page against the {@link ReplyMemory}.
+ * <p>The cursor counts against the {@link ReaderBudget}, and an unread page against the {@link StreamMemory}. A page ends
+ * early if the memory budget is short, and waits if not even its first entry fits.
  *
  * <p><b>Threads.</b> Messages arrive in the connection's loop. The cursor is used by workers, one at a time.
  */
@@ -39,9 +40,6 @@ final class ScanCall implements StreamObserver<ScanRequest> {
 
     private static final int DEFAULT_PAGE_BYTES = 64 << 10;
     private static final int MAX_PAGE_BYTES = 1 << 20;
-
-    /** The page size while the memory for unread responses is full. */
-    private static final int MIN_PAGE_BYTES = 4 << 10;
 
     /** The estimated heap usage of a new cursor. Its readahead buffers grow with the bytes that it has read. */
     private static final int CURSOR_BYTES = 32 << 10;
@@ -56,9 +54,10 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private final ServerCallStreamObserver<ScanPage> client;
     private final Executor loop;
     private final Executor workers;
-    private final ReplyMemory memory;
+    private final StreamMemory memory;
     private final Consumer<ScanCall> onEnd;
-    private final AtomicLong unreadBytes = new AtomicLong();
+    /** Holds the memory of an entry that had to wait, until the entry is read again. */
+    private final Lease waiting;
 
     // Confined to the event loop.
     private boolean begun;
@@ -76,6 +75,10 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private @Nullable Cursor cursor;
     private ReaderBudget.@Nullable Reader reader;
     private boolean onlyCount;
+
+    /** The size of the entry at the cursor, if no page has had the memory for it yet; otherwise 0. */
+    private int deferredBytes;
+
     private long readBytes;
     private int largestValueBytes;
     private int shards;
@@ -88,21 +91,18 @@ final class ScanCall implements StreamObserver<ScanRequest> {
             ServerCallStreamObserver<ScanPage> client,
             Executor loop,
             Executor workers,
-            ReplyMemory memory,
+            StreamMemory memory,
             Consumer<ScanCall> onEnd) {
         this.service = service;
         this.client = client;
         this.loop = loop;
         this.workers = workers;
         this.memory = memory;
+        this.waiting = memory.lease();
         this.onEnd = onEnd;
         client.disableAutoRequest();
         client.setOnReadyHandler(this::readNext);
-        client.setOnCloseHandler(this::releasePage);
-        client.setOnCancelHandler(() -> {
-            releasePage();
-            end();
-        });
+        client.setOnCancelHandler(this::end);
     }
 
     /** Reads the first message. */
@@ -115,7 +115,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         pageInFlight = true;
         if (begun) {
             if (continuesScan(request)) {
-                workers.execute(() -> send(page(request.getPageBytes())));
+                workers.execute(() -> sendPage(request.getPageBytes(), 0));
             } else {
                 send(
                         failed(
@@ -128,7 +128,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         firstRequest = request;
         mayGoOn = service.mayGoOn(request.getSnapshot()); // must be read before the snapshot is opened
         Callbacks.whenDone(
-                service.view(request), (view, failure) -> workers.execute(() -> send(first(request, view, failure))));
+                service.view(request), (view, failure) -> workers.execute(() -> first(request, view, failure)));
     }
 
     /** Returns whether a later message omits or repeats each field that only the first one can set. */
@@ -168,18 +168,19 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         });
     }
 
-    private ScanPage first(ScanRequest request, @Nullable Snapshot view, @Nullable Throwable failure) {
+    private void first(ScanRequest request, @Nullable Snapshot view, @Nullable Throwable failure) {
         if (view == null) {
-            return failed(failure == null ? new IllegalStateException("there is no view") : failure);
+            send(failed(failure == null ? new IllegalStateException("there is no view") : failure));
+            return;
         }
         try {
             open(request, view);
         } catch (IOException | RuntimeException | Error e) {
-            return failed(e);
+            send(failed(e));
+            return;
         }
-        ScanPage page = page(request.getPageBytes());
+        sendPage(request.getPageBytes(), 0);
         service.snapshots().budget().check();
-        return page;
     }
 
     private synchronized void open(ScanRequest request, Snapshot view) throws IOException {
@@ -201,8 +202,8 @@ final class ScanCall implements StreamObserver<ScanRequest> {
 
     /** A scan across shards has a cursor for each, which holds at least one entry, and reads ahead of its share. */
     private synchronized long bufferBytes() {
-        long aheadBytes = Math.max(largestValueBytes, readBytes / Math.max(1, shards / 4));
-        return shards * (CURSOR_BYTES + Math.min(aheadBytes, MAX_READAHEAD_BYTES));
+        long aheadBytes = readBytes / Math.max(1, shards / 4);
+        return shards * (CURSOR_BYTES + Math.max(largestValueBytes, Math.min(aheadBytes, MAX_READAHEAD_BYTES)));
     }
 
     private synchronized void evict() {
@@ -210,35 +211,48 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         closeView();
     }
 
-    private synchronized ScanPage page(int askedBytes) {
+    /** @param prepaidBytes the size for which the first entry has waited */
+    private synchronized void sendPage(int askedBytes, int prepaidBytes) {
         if (evicted) {
-            return failed(service.snapshots().budget().evicted());
+            send(failed(service.snapshots().budget().evicted()));
+            return;
         }
         long fullBytes =
                 askedBytes == 0 ? DEFAULT_PAGE_BYTES : Math.min(Integer.toUnsignedLong(askedBytes), MAX_PAGE_BYTES);
-        ScanPage page = read(memory.isFull() ? Math.min(fullBytes, MIN_PAGE_BYTES) : fullBytes);
-        int bytes = page.getSerializedSize();
-        unreadBytes.addAndGet(bytes);
-        memory.changed(bytes);
+        memory.addReply(prepaidBytes);
+        waiting.hold(0);
+        ScanPage page = read(fullBytes, prepaidBytes);
         if (reader != null) {
             reader.touch();
             reader.resize(bufferBytes());
         }
-        return page;
+        int bytes = deferredBytes;
+        if (bytes > 0 && page.getEntriesCount() == 0 && !page.hasFailure() && !closed) {
+            waiting.await(bytes, () -> workers.execute(() -> sendPage(askedBytes, bytes)));
+        } else {
+            send(page);
+        }
     }
 
-    private synchronized ScanPage read(long fullBytes) {
+    private synchronized ScanPage read(long fullBytes, int prepaidBytes) {
         ScanPage.Builder page = ScanPage.newBuilder().setMayGoOn(mayGoOn);
         if (cursor == null) {
             return page.setEnd(true).build();
         }
         try {
             for (int bytes = 0; bytes < fullBytes; ) {
-                if (!cursor.next()) {
+                if (deferredBytes == 0 && !cursor.next()) {
                     return page.setEnd(true).build();
                 }
                 ByteString key = UnsafeByteOperations.unsafeWrap(cursor.key());
                 ByteString value = UnsafeByteOperations.unsafeWrap(cursor.value());
+                int entryBytes = key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
+                largestValueBytes = Math.max(largestValueBytes, value.size());
+                boolean isCharged = onlyCount || (bytes == 0 && prepaidBytes > 0) || memory.tryAddReply(entryBytes);
+                deferredBytes = isCharged ? 0 : entryBytes;
+                if (!isCharged) {
+                    break;
+                }
                 if (onlyCount) {
                     page.setCount(page.getCount() + 1);
                 } else {
@@ -247,8 +261,6 @@ final class ScanCall implements StreamObserver<ScanRequest> {
                     cursor.expiry().ifPresent(expiry -> entry.setDeadlineMillis(expiry.toEpochMilli()));
                     page.addEntries(entry);
                 }
-                largestValueBytes = Math.max(largestValueBytes, value.size());
-                int entryBytes = key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
                 bytes += entryBytes;
                 readBytes += entryBytes;
             }
@@ -265,9 +277,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private void send(ScanPage page) {
         loop.execute(() -> {
             if (over) {
-                releasePage();
                 return;
             }
+            memory.blocked(true);
             client.onNext(page);
             pageInFlight = false;
             if (page.getEnd() || page.hasFailure() || halfClosed) {
@@ -283,14 +295,10 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private void readNext() {
         if (nextIsDue && client.isReady()) {
             nextIsDue = false;
-            releasePage();
+            memory.blocked(false);
+            memory.addReply(-memory.replyBytes());
             client.request(1);
         }
-    }
-
-    /** Called once gRPC no longer buffers the last page. */
-    private void releasePage() {
-        memory.changed(-unreadBytes.getAndSet(0));
     }
 
     /** Ends the scan. A worker closes the cursor, because it may be in use and closing it may block on disk I/O. */
@@ -299,6 +307,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
             return;
         }
         over = true;
+        waiting.close();
         onEnd.accept(this);
         try {
             workers.execute(this::closeView);

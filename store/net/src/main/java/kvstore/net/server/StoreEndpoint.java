@@ -11,6 +11,7 @@ import kvstore.net.StoreService;
 import kvstore.net.link.Authentication;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.NetworkThread;
 import kvstore.net.link.OneShard;
 import kvstore.net.v1.Failure.Reason;
@@ -32,13 +33,17 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
     private final OpenSnapshots snapshots;
     private final EventLoopGroup loops;
     private final Executor workers;
-    private final ReplyMemory memory;
+    private final MemoryBudget memory;
     private final Set<ExchangeCall> exchanges = ConcurrentHashMap.newKeySet();
     private final Set<ScanCall> scans = ConcurrentHashMap.newKeySet();
     private final Set<WatchCall> watches = ConcurrentHashMap.newKeySet();
 
     public StoreEndpoint(
-            StoreService service, OpenSnapshots snapshots, EventLoopGroup loops, Executor workers, ReplyMemory memory) {
+            StoreService service,
+            OpenSnapshots snapshots,
+            EventLoopGroup loops,
+            Executor workers,
+            MemoryBudget memory) {
         this.service = service;
         this.snapshots = snapshots;
         this.loops = loops;
@@ -51,7 +56,7 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
         Callbacks.whenDone(service().hello(request), (reply, failure) -> {
             client.onNext(
                     failure == null
-                            ? reply
+                            ? withinBudget(reply)
                             : HelloReply.newBuilder()
                                     .setFailure(Failures.of(failure))
                                     .build());
@@ -59,12 +64,25 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
         });
     }
 
+    /** Lowers the limits to what this server's memory allows, so that a client refuses a larger write by itself. */
+    private HelloReply withinBudget(HelloReply hello) {
+        long maxBytes = memory.maxRequestBytes();
+        return hello.toBuilder()
+                .setMaxValueBytes((int) Math.min(hello.getMaxValueBytes(), maxBytes))
+                .setMaxWriteBytes((int) Math.min(hello.getMaxWriteBytes(), maxBytes))
+                .build();
+    }
+
     @Override
     public void ask(Request request, StreamObserver<Reply> client) {
-        requests().ask(List.of(request), reply -> {
+        StreamMemory call = MemoryInterceptor.current();
+        AdmittedRequests admitted = new AdmittedRequests(requests(), call, reply -> {
+            call.blocked(true); // until the call is closed
             client.onNext(reply);
             client.onCompleted();
         });
+        ((ServerCallStreamObserver<Reply>) client).setOnCancelHandler(admitted::close);
+        admitted.ask(List.of(request));
     }
 
     @Override
@@ -73,7 +91,7 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
                 requests(),
                 (ServerCallStreamObserver<Replies>) client,
                 NetworkThread.current(loops),
-                memory,
+                MemoryInterceptor.current(),
                 exchanges::remove);
         exchanges.add(call);
         call.start();
@@ -87,7 +105,7 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
                 (ServerCallStreamObserver<ScanPage>) client,
                 NetworkThread.current(loops),
                 workers,
-                memory,
+                MemoryInterceptor.current(),
                 scans::remove);
         scans.add(call);
         call.start();
@@ -97,7 +115,10 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
     @Override
     public void watch(WatchRequest request, StreamObserver<WatchReply> client) {
         WatchCall call = new WatchCall(
-                (ServerCallStreamObserver<WatchReply>) client, requests().snapshots(), watches::remove);
+                (ServerCallStreamObserver<WatchReply>) client,
+                requests().snapshots(),
+                MemoryInterceptor.current(),
+                watches::remove);
         watches.add(call);
         call.start(service(), request);
     }

@@ -12,6 +12,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.NetworkThread;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.StoreGrpc;
@@ -27,9 +28,9 @@ public final class UnaryCalls extends ServerTransportFilter implements ServerInt
     private static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("kvstore.single-calls");
 
     private final EventLoopGroup loops;
-    private final ReplyMemory memory;
+    private final MemoryBudget memory;
 
-    public UnaryCalls(EventLoopGroup loops, ReplyMemory memory) {
+    public UnaryCalls(EventLoopGroup loops, MemoryBudget memory) {
         this.loops = loops;
         this.memory = memory;
     }
@@ -64,7 +65,7 @@ public final class UnaryCalls extends ServerTransportFilter implements ServerInt
         private final Set<Turn<?>> waiting = new LinkedHashSet<>();
         private int unanswered;
 
-        Connection(EventExecutor loop, ReplyMemory memory) {
+        Connection(EventExecutor loop, MemoryBudget memory) {
             this.loop = loop;
             this.limit = new InFlightLimit(memory);
         }
@@ -76,7 +77,6 @@ public final class UnaryCalls extends ServerTransportFilter implements ServerInt
                 unanswered++;
                 next.begin();
             }
-            limit.unanswered(unanswered);
         }
     }
 

@@ -7,12 +7,16 @@ import java.util.function.Consumer;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Lease;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The server side of a watch. It serializes access to the gRPC call, and charges snapshots to the {@link ReaderBudget}. */
+/**
+ * The server side of a watch. It serializes access to the gRPC call, and charges snapshots to the {@link ReaderBudget}
+ * and unread events to the {@link StreamMemory}. Events are delayed while the memory budget is exhausted.
+ */
 final class WatchCall implements WatchReceiver {
     /** The approximate limit on unread bytes buffered per watch. */
     private static final int UNREAD_BYTES = 4 << 10;
@@ -20,6 +24,11 @@ final class WatchCall implements WatchReceiver {
     /** The estimated heap usage of the cursor over a snapshot's entries, with its readahead. */
     private static final int CURSOR_BYTES = 128 << 10;
 
+    /** The memory that must be free again before a delayed watch continues. */
+    private static final int RESUME_BYTES = 256 << 10;
+
+    private final StreamMemory memory;
+    private final Lease delay;
     private final ServerCallStreamObserver<WatchReply> client;
     private final OpenSnapshots snapshots;
     private final Consumer<WatchCall> onEnd;
@@ -29,10 +38,17 @@ final class WatchCall implements WatchReceiver {
 
     // Guarded by this.
     private @Nullable Source source;
+    private boolean isDelayed;
     private boolean over;
 
     /** @param onEnd runs once, when the watch has ended in any way */
-    WatchCall(ServerCallStreamObserver<WatchReply> client, OpenSnapshots snapshots, Consumer<WatchCall> onEnd) {
+    WatchCall(
+            ServerCallStreamObserver<WatchReply> client,
+            OpenSnapshots snapshots,
+            StreamMemory memory,
+            Consumer<WatchCall> onEnd) {
+        this.memory = memory;
+        this.delay = memory.lease();
         this.snapshots = snapshots;
         this.client = client;
         this.onEnd = onEnd;
@@ -63,6 +79,7 @@ final class WatchCall implements WatchReceiver {
         Source current;
         synchronized (this) {
             current = over ? null : source;
+            var _ = hasSentAll();
         }
         if (current != null) {
             current.proceed();
@@ -75,13 +92,40 @@ final class WatchCall implements WatchReceiver {
 
     @Override
     public synchronized boolean isReady() {
-        return !over && client.isReady();
+        if (over || !hasSentAll()) {
+            return false;
+        }
+        if (!isDelayed && !memory.isNode() && memory.budget().isFull()) {
+            isDelayed = true;
+            delay.await(RESUME_BYTES, () -> memory.loop().execute(this::resume));
+        }
+        return !isDelayed;
+    }
+
+    private void resume() {
+        synchronized (this) {
+            delay.hold(0);
+            isDelayed = false;
+        }
+        proceed();
+    }
+
+    /** Returns whether gRPC has written the earlier events, and if so releases their memory. */
+    private synchronized boolean hasSentAll() {
+        boolean isReady = client.isReady();
+        memory.blocked(!isReady);
+        if (isReady) {
+            memory.addReply(-memory.replyBytes());
+        }
+        return isReady;
     }
 
     @Override
     public synchronized void send(WatchReply reply) {
         if (!over) {
+            memory.addReply(reply.getSerializedSize());
             client.onNext(reply);
+            var _ = hasSentAll();
             readers.forEach(ReaderBudget.Reader::touch);
         }
     }
@@ -118,6 +162,7 @@ final class WatchCall implements WatchReceiver {
             over = true;
             ended = source;
         }
+        delay.close();
         onEnd.accept(this);
         if (ended != null) {
             ended.close();

@@ -52,6 +52,11 @@ public final class ChangeStamps {
         return last;
     }
 
+    /** Returns the keys that have a stamp. */
+    synchronized List<ByteString> keys() {
+        return List.copyOf(stamps.keySet());
+    }
+
     /** Removes the stamps of keys before their write can become visible. They get no lasting ones until {@link #end}. */
     public synchronized void begin(List<ByteString> keys) {
         beingWritten = keys;

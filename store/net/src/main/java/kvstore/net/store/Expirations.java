@@ -110,6 +110,11 @@ final class Expirations {
         }
     }
 
+    /** Records that all keys were removed. */
+    synchronized void settledAll() {
+        List.copyOf(deadlines.keySet()).forEach(this::settled);
+    }
+
     /** Removes and returns the keys that have expired. */
     synchronized List<ByteString> take(long nowMillis) {
         List<ByteString> expired = new ArrayList<>();

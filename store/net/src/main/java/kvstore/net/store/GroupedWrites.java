@@ -14,6 +14,7 @@ import kvstore.LocalStore;
 import kvstore.io.CommitDelay;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure;
+import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 
@@ -31,6 +32,9 @@ public final class GroupedWrites {
 
     /** The polling interval while waiting for more writes. */
     private static final long LOOK_NANOS = 50_000;
+
+    /** Marks a write that has to wait for the next group. It is a failure, so that a failure of this group keeps it. */
+    private static final Reply DEFERRED = Failures.reply(-1, Failures.of(Reason.UNAVAILABLE, "the group is full"));
 
     private final KeyValueStore store;
     private final ServedChanges changes;
@@ -123,11 +127,19 @@ public final class GroupedWrites {
 
     private void write(List<Waiting> waiting) {
         assert !waiting.isEmpty() : "writes wait, and nextGroup has taken none of them";
-        List<Reply> replies = changes.write(group -> replies(waiting, group));
-        company = waiting.size() + queue.size();
-        for (int i = 0; i < waiting.size(); i++) {
-            waiting.get(i).answer().accept(replies.get(i));
+        for (int answered = 0; answered < waiting.size(); ) {
+            List<Waiting> rest = waiting.subList(answered, waiting.size());
+            List<Reply> replies = changes.write(group -> replies(rest, group));
+            company = rest.size() + queue.size();
+            for (int i = 0; i < rest.size() && !isDeferred(replies.get(i)); i++) {
+                waiting.get(answered++).answer().accept(replies.get(i));
+            }
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a marker
+    private static boolean isDeferred(Reply reply) {
+        return reply == DEFERRED;
     }
 
     /**
@@ -150,6 +162,9 @@ public final class GroupedWrites {
 
     /** Adds a write to the group, and returns the reply to send if the group commits. */
     private static Reply add(Request request, WriteGroup group) {
+        if (group.isFull()) {
+            return DEFERRED;
+        }
         try {
             return Reply.newBuilder()
                     .setId(request.getId())

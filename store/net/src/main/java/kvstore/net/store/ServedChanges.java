@@ -16,6 +16,7 @@ import java.util.function.Function;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.WriteBatchInternal;
 import kvstore.net.v1.Event;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Write;
@@ -119,7 +120,7 @@ public final class ServedChanges implements WatchedEntries {
             try {
                 return write.apply(group);
             } finally {
-                group.releaseExpiry();
+                group.release();
                 note(group);
             }
         } finally {
@@ -133,10 +134,44 @@ public final class ServedChanges implements WatchedEntries {
         commits.written(group::sortedKeys);
         if (group.isWritten()) {
             tell(group.made());
-        } else if (recent != null) {
-            recent = new RecentChanges(++revision, RecentChanges.MOST_BYTES); // forces all watches to reset
+        } else {
+            resetWatches();
+        }
+    }
+
+    private void resetWatches() {
+        if (recent != null) {
+            recent = new RecentChanges(++revision, RecentChanges.MOST_BYTES);
             wake();
         }
+    }
+
+    /** As {@link kvstore.net.StoreService#clear}. Versions need no update, because an absent key has none. */
+    public boolean clear() throws IOException {
+        order.lock();
+        try {
+            stamps.begin(existing(stamps.keys()));
+            boolean isCleared = Clearing.clear(store);
+            if (isCleared) {
+                expirations.settledAll();
+            }
+            return isCleared;
+        } finally { // a batch that has failed may be visible too
+            stamps.end();
+            commits.written(WriteBatchInternal.operations(Clearing.rangeDeletion()));
+            resetWatches();
+            order.unlock();
+        }
+    }
+
+    private List<ByteString> existing(List<ByteString> keys) throws IOException {
+        List<ByteString> existing = new ArrayList<>();
+        for (ByteString key : keys) {
+            if (store.get(key.toByteArray()) != null) {
+                existing.add(key);
+            }
+        }
+        return existing;
     }
 
     /** Notifies watchers of keys that have expired, and stops tracking ranges that have been unwatched for too long. */

@@ -8,7 +8,9 @@ import java.util.NavigableSet;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
-import kvstore.WriteBatchInternal;
+import kvstore.net.link.Lease;
+import kvstore.net.link.Leases;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.WriteLimits;
 import kvstore.net.link.WriteRules;
 import kvstore.net.store.PendingBatch.Value;
@@ -28,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  * the earlier writes of the group were already applied. That is exact as long as nothing else writes to the store.
  */
 final class WriteGroup {
+    /** The bytes of stored values, rewritten or returned, after which a group takes no further write. */
+    private static final int FULL_BYTES = 2 << 20;
+
+    private static final Leases LEASES = new Leases(MemoryBudget.OF_PROCESS);
+
     private final KeyValueStore store;
     private final PendingBatch pending;
     private final WriteEvaluator<Value> evaluator;
@@ -36,6 +43,12 @@ final class WriteGroup {
 
     /** The keys of all changes so far. Unlike the batch, they include touches that keep the deadline. */
     private final List<ByteString> changedKeys = new ArrayList<>();
+
+    /** Charged only once the values are read: the single writer thread must not wait for its own clients' memory. */
+    private final Lease lease = LEASES.forWork();
+
+    /** The size of the stored values that touches rewrite and that refusals return. Requests do not show it. */
+    private long storedBytes;
 
     private boolean written;
 
@@ -62,6 +75,11 @@ final class WriteGroup {
         this.commits = commits;
         this.pending = new PendingBatch(store, versions, expirations, revision);
         this.evaluator = new WriteEvaluator<>(pending);
+    }
+
+    /** Returns whether further writes belong in the next group. */
+    boolean isFull() {
+        return storedBytes >= FULL_BYTES;
     }
 
     /**
@@ -140,6 +158,7 @@ final class WriteGroup {
                 : current.found(pending.clockMillis()).toBuilder()
                         .setDeadlineMillis(pending.visibleDeadline(current))
                         .build();
+        storedBytes += found.getValue().size();
         return Written.newBuilder()
                 .setRefusedCondition(position)
                 .setCurrent(found)
@@ -158,7 +177,8 @@ final class WriteGroup {
     }
 
     /** Must be called once the batch is written or abandoned. */
-    void releaseExpiry() {
+    void release() {
+        lease.close();
         replaceExpiryHold(null);
     }
 
@@ -220,7 +240,7 @@ final class WriteGroup {
             WriteRules.check(change);
             WriteLimits.OF_STORES.check(
                     change.getKey().size(), change.getValue().size());
-            checkExpiring(change, change.getValue());
+            checkExpiring(change, change.getValue(), null);
             bytes += WriteLimits.bytes(change.getKey().size(), change.getValue().size());
         }
         WriteLimits.OF_STORES.checkWrite(bytes);
@@ -232,26 +252,28 @@ final class WriteGroup {
      */
     private void checkKeptValues(Write write) throws IOException {
         long touchedBytes = 0;
+        int touches = 0;
         for (Change change : write.getChangesList()) {
             boolean touch = change.getKind() == Change.Kind.TOUCH;
             Value current = touch || change.getKeepTtl() ? pending.find(change.getKey()) : null;
-            if (touch && current != null) {
-                checkExpiring(change, current.value());
-                touchedBytes += current.value().size();
+            if (current != null) {
+                checkExpiring(change, touch ? current.value() : change.getValue(), current);
+                touches += touch ? 1 : 0;
+                touchedBytes += touch ? current.value().size() : 0;
             }
         }
         // A touch rewrites the value, which takes space in the batch.
-        long bytes = WriteBatchInternal.operations(pending.batch()).byteSize()
-                + 2L * write.getSerializedSize()
-                + touchedBytes;
-        if (touchedBytes > 0 && bytes > Limits.MAX_BATCH_BYTES) {
-            throw new IllegalArgumentException(
-                    "the touched entries are too large together; touch fewer at a time: touchedBytes=" + touchedBytes);
+        if (touchedBytes > Math.min(MemoryBudget.OF_PROCESS.maxTouchedBytes(touches), Limits.MAX_BATCH_BYTES / 2)) {
+            throw new IllegalArgumentException(WriteLimits.touchRefusal(touchedBytes));
         }
+        storedBytes += touchedBytes;
+        lease.hold(storedBytes + WriteLimits.memory(storedBytes, 0));
     }
 
-    private static void checkExpiring(Change change, ByteString value) {
-        boolean expires = change.getTtlMillis() != 0 || change.getDeadlineMillis() != 0 || change.getKeepTtl();
+    /** @param current the entry whose TTL the change may keep */
+    private static void checkExpiring(Change change, ByteString value, @Nullable Value current) {
+        boolean keepsTtl = change.getKeepTtl() && current != null && current.deadlineMillis() != VersionedValue.NEVER;
+        boolean expires = change.getTtlMillis() != 0 || change.getDeadlineMillis() != 0 || keepsTtl;
         if (expires && value.size() > Limits.MAX_EXPIRING_VALUE_BYTES) {
             throw new IllegalArgumentException("a value that expires has at most " + Limits.MAX_EXPIRING_VALUE_BYTES
                     + " bytes: valueBytes=" + value.size());

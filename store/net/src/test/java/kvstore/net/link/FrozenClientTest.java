@@ -56,7 +56,8 @@ class FrozenClientTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 serverLoop,
                 new ClientLimit(1, "gRPC"),
-                Authentication.ofSingleServer(Protection.NONE));
+                Authentication.ofSingleServer(Protection.NONE),
+                MemoryBudget.OF_PROCESS);
         Server server = builder.withChildOption(ChannelOption.ALLOCATOR, buffers)
                 .keepAliveTime(1, TimeUnit.DAYS) // an unanswered ping would free the reply too, but much later
                 .addService(new LargeReplies())

@@ -44,6 +44,7 @@ class AtomicReadsTest {
     private final Queue<String> interleaved = new ConcurrentLinkedQueue<>();
     private final AtomicInteger failingOpens = new AtomicInteger();
     private final AtomicInteger lostSnapshots = new AtomicInteger();
+    private volatile int maxConditions = 1;
 
     AtomicReadsTest() throws IOException {
         writer.ask("MSET a 1 b 1 w 1");
@@ -84,6 +85,7 @@ class AtomicReadsTest {
 
     @Test
     void changeThatOnlyTheSnapshotRequiresIsWritten() throws IOException {
+        maxConditions = 2;
         interleaved.add("SET c 1");
 
         assertThat(reader.ask("UNLINK c d")).isEqualTo(":1");
@@ -142,7 +144,7 @@ class AtomicReadsTest {
         public void ask(List<Request> requests, Consumer<Reply> answer) {
             for (Request request : requests) {
                 CompletableFuture<Reply> reply = new CompletableFuture<>();
-                if (request.getWrite().getConditionsCount() > 1) {
+                if (request.getWrite().getConditionsCount() > maxConditions) {
                     reply.complete(Failures.reply(request.getId(), Failures.of(new CrossSlotException("two slots"))));
                 } else {
                     served.service.ask(List.of(request), reply::complete);

@@ -32,6 +32,8 @@ import kvstore.net.ServedStore;
 import kvstore.net.SteppedTime;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Leases;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
@@ -89,8 +91,10 @@ final class BatchDriver implements StoreService, Closeable {
                 this,
                 new Interpreter(table),
                 new ServerInfo(new KeyCount(this, Runnable::run)),
+                new Leases(MemoryBudget.OF_PROCESS),
                 new ClientMemory(Long.MAX_VALUE),
                 new ContendedKeys(true),
+                new FlushGate(),
                 Runnable::run,
                 Claim.UNCHECKED);
     }

@@ -47,8 +47,7 @@ class DividedKeysTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "UNLINK a b c -> :2",
-                "UNLINK a b a; MGET a b -> *2 $-1 $-1",
+                "UNLINK a {a}absent a -> :1",
                 "DEL a {a}absent -> :1",
                 "EXISTS a b c -> :2",
                 "TOUCH a b -> :2",
@@ -74,6 +73,7 @@ class DividedKeysTest {
             strings = {
                 "MSET b 3 a 4",
                 "DEL b a",
+                "UNLINK b a",
                 "MULTI; SET b 3; SET a 4; EXEC",
                 "MULTI; DEL b a; EXEC",
                 "RENAME b a",
@@ -116,7 +116,7 @@ class DividedKeysTest {
             client.ask("SETRANGE {a}" + i + " 60000000 x");
         }
 
-        assertThat(client.ask("EXEC")).startsWith("-ERR a write to this server has at most");
+        assertThat(client.ask("EXEC")).startsWith("-ERR the request needs more memory");
         assertThat(cluster.writes()).hasSize(before);
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kvstore.KeyRange;
+import kvstore.net.link.MemoryBudget;
 import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
@@ -65,7 +66,7 @@ class HostileClientsTest {
         other.sendAll(List.of(List.of("SET", "large", "v".repeat(1 << 20))));
         assertThat(other.reply()).isEqualTo("+OK");
         List<RawClient> greedy = new ArrayList<>();
-        try (RedisServer small = RedisServer.start(served.service, "127.0.0.1", 0, 50 << 20);
+        try (RedisServer small = RedisServer.start(served.service, "127.0.0.1", 0, new MemoryBudget(20 << 20));
                 RawClient polite = new RawClient(small.port())) {
             for (int i = 0; i < 10; i++) {
                 greedy.add(new RawClient(small.port()));
@@ -75,7 +76,7 @@ class HostileClientsTest {
 
             assertThat(polite.ask("STRLEN large")).isEqualTo(":1048576");
             assertThat(greedy.stream().filter(HostileClientsTest::getsAllAnswers))
-                    .hasSizeBetween(1, 5);
+                    .hasSizeBetween(1, 9);
             assertThat(polite.ask("STRLEN large")).isEqualTo(":1048576");
         } finally {
             for (RawClient each : greedy) {
@@ -101,7 +102,7 @@ class HostileClientsTest {
         other.sendAll(List.of(List.of("SET", "large", "v".repeat(1 << 20))));
         assertThat(other.reply()).isEqualTo("+OK");
         List<RawClient> late = new ArrayList<>();
-        try (RedisServer small = RedisServer.start(served.service, "127.0.0.1", 0, 50 << 20)) {
+        try (RedisServer small = RedisServer.start(served.service, "127.0.0.1", 0, new MemoryBudget(20 << 20))) {
             for (int i = 0; i < 10; i++) {
                 late.add(new RawClient(small.port()));
                 late.get(i).send("GET large\r\n".repeat(25));

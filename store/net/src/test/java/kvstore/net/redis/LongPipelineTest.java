@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
+import kvstore.net.link.MemoryBudget;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,12 +17,12 @@ class LongPipelineTest {
     private static final String PAYLOAD = "x".repeat(64 << 10);
 
     /** Enough to exceed the limits on both unread replies and buffered commands, and the socket buffers. */
-    private static final int COMMANDS = 3 * RedisServer.MAX_HELD_BYTES / PAYLOAD.length();
+    private static final int COMMANDS = (96 << 20) / PAYLOAD.length();
 
     @Test
     void pipelineBeyondTheBufferLimitsIsAnsweredCompletely() throws IOException {
         try (ServedRedis served = new ServedRedis();
-                RedisServer server = RedisServer.start(served.service, "127.0.0.1", 0, Long.MAX_VALUE);
+                RedisServer server = RedisServer.start(served.service, "127.0.0.1", 0, new MemoryBudget(1 << 30));
                 RawClient client = new RawClient(server.port())) {
             send(client, COMMANDS);
 
@@ -34,8 +35,7 @@ class LongPipelineTest {
     @Test
     void pipelineBeyondTheMemoryForAllClientsIsDisconnected() throws IOException {
         try (ServedRedis served = new ServedRedis();
-                RedisServer server =
-                        RedisServer.start(served.service, "127.0.0.1", 0, 5L * RedisServer.MAX_HELD_BYTES / 2);
+                RedisServer server = RedisServer.start(served.service, "127.0.0.1", 0, new MemoryBudget(80 << 20));
                 RawClient client = new RawClient(server.port());
                 RawClient other = new RawClient(server.port())) {
             assertThatThrownBy(() -> send(client, 10 * COMMANDS)).isInstanceOf(IOException.class);

@@ -124,14 +124,15 @@ class PipelineOrderTest {
     }
 
     @Test
-    void delThatIsTooLargeDeletesNothingAndNamesUnlink() {
+    void deletionThatIsTooLargeDeletesNothing() {
         server.ask(1, "MSET a 1 b 1 c 1");
         server.beforeWrite = write -> write.getChangesCount() > 2 ? Optional.of(Reason.INVALID) : Optional.empty();
 
         assertThat(server.ask(1, "DEL a b c"))
                 .startsWith("-ERR injected failure")
-                .contains("smaller DELs, or UNLINK");
-        assertThat(server.ask(1, "UNLINK a b c")).isEqualTo(":3");
+                .contains("no key was deleted");
+        assertThat(server.ask(1, "UNLINK a b c")).contains("no key was deleted");
+        assertThat(server.ask(1, "EXISTS a b c")).isEqualTo(":3");
     }
 
     @Test

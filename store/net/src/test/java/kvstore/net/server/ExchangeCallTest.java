@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Random;
 import kvstore.io.HeapGauge;
 import kvstore.net.ScriptedService;
+import kvstore.net.link.Leases;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
 import kvstore.net.v1.HelloReply;
@@ -30,7 +32,7 @@ class ExchangeCallTest {
     private static final long MEMORY_BYTES = 1 << 30;
 
     /** The in-flight limit before the first reply. */
-    private static final int INITIAL_LIMIT = new InFlightLimit(new ReplyMemory(MEMORY_BYTES)).most();
+    private static final int INITIAL_LIMIT = new InFlightLimit(new MemoryBudget(MEMORY_BYTES)).most();
 
     private final Connection client = new Connection();
     private final List<Long> sent = new ArrayList<>();
@@ -196,7 +198,8 @@ class ExchangeCallTest {
                 new SnapshotRequests(service, snapshots, Runnable::run),
                 client,
                 ImmediateEventExecutor.INSTANCE,
-                new ReplyMemory(MEMORY_BYTES),
+                new StreamMemory(
+                        new Leases(new MemoryBudget(MEMORY_BYTES)), false, Runnable::run, suspends -> {}, () -> {}),
                 ended -> {});
         call.start();
         return call;

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import kvstore.ForwardingStore;
+import kvstore.Limits;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
@@ -23,6 +25,7 @@ import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
+import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -227,6 +230,40 @@ class GroupedWritesTest {
         assertThat(store.answeredBefore)
                 .as("the first write of each group; a group takes writes as long as they fit into 1 MiB")
                 .isEqualTo(groupStarts);
+    }
+
+    @Test
+    void touchesOfLargeValuesMoveToLaterGroupsInsteadOfFailing() throws IOException {
+        store.put("key".getBytes(UTF_8), new byte[1 << 20]);
+        store.answeredBefore.clear();
+
+        ask(IntStream.range(0, 6)
+                .mapToObj(i ->
+                        write(i, Change.newBuilder().setKind(Change.Kind.TOUCH).setTtlMillis(100_000L * (i + 1))))
+                .toList());
+
+        assertThat(replies).allMatch(Reply::hasWritten);
+        assertThat(store.answeredBefore).containsExactly(0, 2, 4);
+    }
+
+    @Test
+    @LongTest
+    void keepingTheTtlLimitsTheValueOnlyIfTheKeyExpires() throws IOException {
+        Change.Builder largest =
+                Change.newBuilder().setKeepTtl(true).setValue(ByteString.copyFrom(new byte[Limits.MAX_VALUE_BYTES]));
+        store.put("key".getBytes(UTF_8), new byte[1], Duration.ofHours(1));
+
+        ask(List.of(write(1, largest), put(2, "key", "for ever"), write(3, largest)));
+
+        assertThat(replies.get(0).getFailure().getMessage()).contains("a value that expires");
+        assertThat(replies.get(2).hasWritten()).as("%s", replies.get(2)).isTrue();
+    }
+
+    private static Request write(long id, Change.Builder change) {
+        return Request.newBuilder()
+                .setId(id)
+                .setWrite(Write.newBuilder().addChanges(change.setKey(copyFromUtf8("key"))))
+                .build();
     }
 
     private static Request put(long id, Condition.Builder condition, String value) {

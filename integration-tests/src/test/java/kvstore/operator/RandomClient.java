@@ -1,0 +1,245 @@
+package kvstore.operator;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.net.KvClient;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends random commands over both protocols, and checks each reply. It writes only its own keys, which it compares with a
+ * model, and reads or touches shared keys, which together exceed the budget of a server with 128 MiB.
+ */
+final class RandomClient {
+    private static final int SHARED_KEYS = 400;
+    private static final int OWN_KEYS = 2;
+
+    /** The work pool of such a server. */
+    private static final long BUDGET_BYTES = 21 << 20;
+
+    private static final List<String> SHARED_DIGESTS = IntStream.range(0, SHARED_KEYS)
+            .mapToObj(i -> digest(sharedValue(i)))
+            .toList();
+
+    private final String prefix;
+    private final Random random;
+    private final int maxValueBytes;
+    private final Map<String, byte[]> model = new HashMap<>();
+
+    RandomClient(String prefix, Random random, int maxValueBytes) {
+        this.prefix = prefix;
+        this.random = random;
+        this.maxValueBytes = maxValueBytes;
+    }
+
+    /** A request may wait behind those of all other clients. */
+    static KvClient connect(int port) throws IOException {
+        return KvClient.connect("127.0.0.1:" + port, Duration.ofMinutes(5));
+    }
+
+    static void loadSharedKeys(KvClient client) throws IOException {
+        for (int i = 0; i < SHARED_KEYS; i++) {
+            client.put(bytes("shared" + i), sharedValue(i));
+        }
+    }
+
+    private static int sharedBytes(int key) {
+        return key % 4 == 0 ? 1_000_000 : 60_000;
+    }
+
+    private static byte[] sharedValue(int key) {
+        byte[] value = new byte[sharedBytes(key)];
+        new Random(key).nextBytes(value);
+        return value;
+    }
+
+    void run(int grpcPort, int redisPort, int steps) throws IOException {
+        try (KvClient grpc = connect(grpcPort);
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), redisPort)) {
+            Redis redis = new Redis(
+                    new BufferedInputStream(socket.getInputStream()),
+                    new BufferedOutputStream(socket.getOutputStream()));
+            for (int step = 0; step < steps; step++) {
+                step(grpc, redis);
+            }
+            for (Map.Entry<String, byte[]> entry : model.entrySet()) {
+                assertThat(digest(grpc.get(bytes(entry.getKey())))).isEqualTo(digest(entry.getValue()));
+            }
+        }
+    }
+
+    private void step(KvClient grpc, Redis redis) throws IOException {
+        String key = prefix + random.nextInt(OWN_KEYS);
+        byte[] old = model.get(key);
+        switch (random.nextInt(14)) {
+            case 0, 1 -> assertThat(redis.ask("SET", key, newValue(key))).isEqualTo("+OK");
+            case 2, 3 -> grpc.put(bytes(key), newValue(key));
+            case 4, 5 -> {
+                byte[] grown = old == null ? new byte[1] : Arrays.copyOf(old, old.length + 1);
+                model.put(key, grown);
+                assertThat(redis.ask("APPEND", key, new byte[1])).isEqualTo(":" + grown.length);
+            }
+            case 6 -> {
+                assertThat(redis.ask("COPY", key, prefix + "copy", "REPLACE")).isEqualTo(old == null ? ":0" : ":1");
+                model.compute(prefix + "copy", (copy, before) -> old == null ? before : old);
+            }
+            case 7 -> assertThat(redis.ask("GET", key)).isEqualTo(digest(old));
+            case 8 -> multiGet(redis, sharedKeys());
+            case 9 -> {
+                List<Integer> keys = sharedKeys();
+                assertThat(redis.pipeline(keys.stream().map(i -> new Object[] {"GET", "shared" + i})))
+                        .isEqualTo(digests(keys));
+            }
+            case 10 ->
+                assertThat(redis.pipeline(
+                                sharedKeys().stream().map(i -> new Object[] {"EXPIRE", "shared" + i, 99_999})))
+                        .containsOnly(":1");
+            case 11 -> getAsynchronously(grpc, sharedKeys());
+            case 12 -> scan(grpc);
+            default -> {
+                byte[] value = newValue(key);
+                Stream<Object[]> transaction = Stream.of(
+                        new Object[] {"MULTI"},
+                        new Object[] {"SET", key, value},
+                        new Object[] {"GET", key},
+                        new Object[] {"EXEC"});
+                assertThat(redis.pipeline(transaction).getLast()).isEqualTo("[+OK, " + digest(value) + "]");
+            }
+        }
+    }
+
+    /** Every second value is large. It leaves room for the appends. */
+    private byte[] newValue(String key) {
+        int maxBytes = random.nextBoolean() ? maxValueBytes - 100 : 1 << random.nextInt(20);
+        byte[] value = new byte[random.nextInt(maxBytes)];
+        random.nextBytes(value);
+        model.put(key, value);
+        return value;
+    }
+
+    private List<Integer> sharedKeys() {
+        int first = random.nextInt(SHARED_KEYS);
+        int count = 1 + random.nextInt(random.nextInt(4) == 0 ? SHARED_KEYS : SHARED_KEYS / 8);
+        return IntStream.range(first, first + count)
+                .mapToObj(i -> i % SHARED_KEYS)
+                .toList();
+    }
+
+    private static List<String> digests(List<Integer> keys) {
+        return keys.stream().map(SHARED_DIGESTS::get).toList();
+    }
+
+    /** Only a command that could never fit may be refused. */
+    private static void multiGet(Redis redis, List<Integer> keys) throws IOException {
+        String reply = redis.ask(Stream.concat(Stream.of("MGET"), keys.stream().map(i -> "shared" + i))
+                .toArray());
+        long bytes = keys.stream().mapToLong(RandomClient::sharedBytes).sum();
+        if (bytes < BUDGET_BYTES * 9 / 10 || !reply.startsWith("-ERR the request needs more memory")) {
+            assertThat(reply).isEqualTo(digests(keys).toString());
+        }
+    }
+
+    /** Gets of an absent key come first, so that the server expects small replies. */
+    private static void getAsynchronously(KvClient grpc, List<Integer> keys) {
+        Stream.generate(() -> grpc.getAsync(bytes("absent")))
+                .limit(600)
+                .toList()
+                .forEach(CompletableFuture::join);
+        List<CompletableFuture<String>> values = keys.stream()
+                .map(i -> grpc.getAsync(bytes("shared" + i)).thenApply(RandomClient::digest))
+                .toList();
+        assertThat(values.stream().map(CompletableFuture::join).toList()).isEqualTo(digests(keys));
+    }
+
+    private void scan(KvClient grpc) throws IOException {
+        String start = "shared" + random.nextInt(10, 40);
+        int entries = 0;
+        try (Cursor cursor = grpc.scan(KeyRange.prefix(bytes(start)))) {
+            for (; cursor.next(); entries++) {
+                int key = Integer.parseInt(new String(cursor.key(), US_ASCII).substring("shared".length()));
+                assertThat(digest(cursor.value())).isEqualTo(SHARED_DIGESTS.get(key));
+            }
+        }
+        assertThat(entries).isEqualTo(11);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(US_ASCII);
+    }
+
+    private static String digest(byte @Nullable [] value) {
+        return value == null ? "absent" : value.length + " bytes with hash " + Arrays.hashCode(value);
+    }
+
+    /** A Redis client that reduces each value to its digest. */
+    private record Redis(InputStream in, OutputStream out) {
+        String ask(Object... words) throws IOException {
+            return pipeline(Stream.<Object[]>of(words)).getFirst();
+        }
+
+        List<String> pipeline(Stream<Object[]> commands) throws IOException {
+            List<Object[]> all = commands.toList();
+            for (Object[] words : all) {
+                out.write(bytes("*" + words.length + "\r\n"));
+                for (Object word : words) {
+                    byte[] raw = word instanceof byte[] value ? value : bytes(Objects.toString(word));
+                    out.write(bytes("$" + raw.length + "\r\n"));
+                    out.write(raw);
+                    out.write(bytes("\r\n"));
+                }
+            }
+            out.flush();
+            return replies(all.size());
+        }
+
+        private List<String> replies(int count) throws IOException {
+            List<String> replies = new ArrayList<>();
+            while (replies.size() < count) {
+                String line = line();
+                if (line.startsWith("*")) {
+                    replies.add(replies(Integer.parseInt(line.substring(1))).toString());
+                } else if (line.equals("$-1")) {
+                    replies.add(digest(null));
+                } else if (line.startsWith("$")) {
+                    replies.add(digest(in.readNBytes(Integer.parseInt(line.substring(1)))));
+                    in.skipNBytes(2);
+                } else {
+                    replies.add(line);
+                }
+            }
+            return replies;
+        }
+
+        private String line() throws IOException {
+            StringBuilder line = new StringBuilder();
+            for (int next = in.read(); next != '\n'; next = in.read()) {
+                if (next < 0) {
+                    throw new EOFException("the server has closed the connection");
+                }
+                line.append((char) next);
+            }
+            return line.toString().strip();
+        }
+    }
+}

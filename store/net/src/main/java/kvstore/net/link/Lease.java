@@ -1,0 +1,120 @@
+package kvstore.net.link;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bytes that one request or connection holds in a {@link MemoryBudget}. Sizes are totals, not increments. They are
+ * rounded down to 8 KiB, so an ordinary get or put touches no shared state and never waits.
+ *
+ * <p><b>Threads.</b> Any. Callbacks run under the budget's monitor, so they must only pass a task to another thread.
+ */
+public final class Lease implements AutoCloseable {
+    /** Smaller sizes are not counted. */
+    public static final int GRANULE_BYTES = 8 << 10;
+
+    enum Kind {
+        WORK,
+        INPUT,
+        FORWARDED
+    }
+
+    final Leases owner;
+    final Kind kind;
+    final Runnable disconnect;
+    private final MemoryBudget budget;
+
+    // Written under the budget's monitor.
+    volatile long bytes;
+    MemoryBudget.@Nullable Pool pool;
+    long wantedBytes;
+    Runnable onGrant = () -> {};
+    private int silentTicks;
+
+    private volatile boolean awaitsClient;
+    private volatile boolean hasProgressed;
+    private volatile boolean hasWaited;
+    private volatile boolean isClosed;
+
+    Lease(Leases owner, Kind kind, Runnable disconnect) {
+        this.owner = owner;
+        this.budget = owner.budget();
+        this.kind = kind;
+        this.disconnect = disconnect;
+    }
+
+    private static long counted(long bytes) {
+        return bytes & -GRANULE_BYTES;
+    }
+
+    /** Grows to at least a size, unless that would exceed the budget or overtake a waiting request. */
+    public boolean tryHold(long totalBytes) {
+        return counted(totalBytes) <= bytes || budget.tryGrow(this, counted(totalBytes));
+    }
+
+    /** Sets the size, even beyond the budget. For memory that is already allocated, and to release memory. */
+    public void hold(long totalBytes) {
+        if (counted(totalBytes) != bytes) {
+            budget.resize(this, counted(totalBytes));
+        }
+    }
+
+    /**
+     * Releases all bytes, and waits for a size, which is capped at the {@linkplain MemoryBudget#limit limit}. The caller
+     * must have dropped what the lease covered, and must not resize it meanwhile. An earlier wait is cancelled.
+     */
+    public void await(long totalBytes, Runnable onGrant) {
+        hasWaited = true;
+        budget.await(this, counted(Math.min(totalBytes, budget.limit())), onGrant);
+    }
+
+    /**
+     * Returns whether a connection that holds its input in this lease may receive more.
+     *
+     * @param onTurn runs when the caller should ask again. {@code null} if the connection has complete requests; it
+     *     then needs no turn, and asks again once they are answered
+     */
+    public boolean mayReceive(@Nullable Runnable onTurn) {
+        return bytes == 0 || budget.mayReceive(this, onTurn);
+    }
+
+    /** Records whether only the client can release these bytes, by reading a reply or by completing a request. */
+    public void awaitClient(boolean awaits) {
+        if (awaits != awaitsClient) {
+            progressed();
+            awaitsClient = awaits;
+        }
+    }
+
+    /** Records that the client has sent or read some data. */
+    public void progressed() {
+        if (!hasProgressed) { // avoids a volatile write for every request
+            hasProgressed = true;
+        }
+    }
+
+    boolean awaitsClient() {
+        return awaitsClient;
+    }
+
+    void tick() {
+        silentTicks = hasProgressed ? 0 : silentTicks + 1;
+        hasProgressed = false;
+    }
+
+    int silentTicks() {
+        return silentTicks;
+    }
+
+    boolean isClosed() {
+        return isClosed || owner.isClosed();
+    }
+
+    /** Releases the bytes for good, and leaves the queue. Idempotent. */
+    @Override
+    public void close() {
+        isClosed = true;
+        if (bytes > 0 || hasWaited) {
+            budget.close(this);
+        }
+    }
+}

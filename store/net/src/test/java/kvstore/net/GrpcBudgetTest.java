@@ -1,0 +1,124 @@
+package kvstore.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.net.link.Lease;
+import kvstore.net.link.Leases;
+import kvstore.net.link.LimitLog;
+import kvstore.net.link.MemoryBudget;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Requests of the native protocol wait for the memory budget, unless they could never fit. */
+@Timeout(300)
+class GrpcBudgetTest {
+    private static final int LIMIT = 4 << 20;
+    private static final byte[] KEY = {1};
+    private static final byte[] LARGE = new byte[LIMIT / 4];
+
+    private final MemoryBudget budget = new MemoryBudget(LIMIT, tick -> {}, new LimitLog(warning -> {}));
+    private final Lease others = new Leases(budget).forWork();
+    private final ServedMap served = new ServedMap();
+    private final KvServer server = KvServer.start(served.service, "127.0.0.1", 0, budget);
+    private final KvClient client = KvClient.connect(server.address());
+
+    GrpcBudgetTest() throws IOException {}
+
+    @AfterEach
+    void everythingIsReleased() throws Exception {
+        try (served;
+                server) {
+            client.close();
+            Eventually.isTrue(() -> budget.usedBytes() == 0);
+        }
+    }
+
+    @Test
+    void getWhoseValueDoesNotFitRunsAgainLater() throws Exception {
+        served.store.put(KEY, LARGE);
+        others.hold(LIMIT);
+
+        var value = client.getAsync(KEY);
+        releaseOnceARequestWaits();
+
+        assertThat(value.get()).isEqualTo(LARGE);
+    }
+
+    @Test
+    void writeWaitsForTheMemoryOfItsCopies() throws Exception {
+        others.hold(LIMIT - LARGE.length);
+
+        var written = client.putAsync(KEY, LARGE);
+        releaseOnceARequestWaits();
+
+        written.get();
+        assertThat(served.store.get(KEY)).isEqualTo(LARGE);
+    }
+
+    @Test
+    void scanWaitsForAnEntryAndSkipsNone() throws Exception {
+        served.store.put(new byte[] {1}, new byte[1]);
+        served.store.put(new byte[] {2}, LARGE);
+        served.store.put(new byte[] {3}, new byte[3]);
+        others.hold(LIMIT);
+
+        FutureTask<List<Integer>> sizes = new FutureTask<>(() -> {
+            List<Integer> found = new ArrayList<>();
+            try (Cursor cursor = client.scan(KeyRange.all())) {
+                while (cursor.next()) {
+                    found.add(cursor.value().length);
+                }
+            }
+            return found;
+        });
+        Thread.startVirtualThread(sizes);
+        releaseOnceARequestWaits();
+
+        assertThat(sizes.get()).containsExactly(1, LARGE.length, 3);
+    }
+
+    @Test
+    void requestsThatCouldNeverFitAreRefused() throws IOException {
+        served.store.put(KEY, new byte[2 * LIMIT]);
+
+        assertThatThrownBy(() -> client.get(KEY)).hasMessageContaining("needs more memory than this server has");
+        assertThatThrownBy(() -> client.put(KEY, new byte[LIMIT / 2])).hasMessageContaining("on this server");
+    }
+
+    @Test
+    void largeMessagesOfManyClientsAllArrive() throws Exception {
+        List<KvClient> clients = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                clients.add(KvClient.connect(server.address()));
+            }
+
+            var writes = IntStream.range(0, 24)
+                    .mapToObj(i -> clients.get(i % 8).putAsync(new byte[] {(byte) i}, LARGE))
+                    .toArray(CompletableFuture<?>[]::new);
+
+            CompletableFuture.allOf(writes).get();
+            assertThat(served.store.get(new byte[] {23})).isEqualTo(LARGE);
+        } finally {
+            for (KvClient each : clients) {
+                each.close();
+            }
+        }
+    }
+
+    private void releaseOnceARequestWaits() throws Exception {
+        Eventually.isTrue(() -> budget.shortfall() > 0);
+        others.close();
+    }
+}
