@@ -99,12 +99,13 @@
 
   <build>
     <plugins>
-      <!-- Deletes the previous build's sources jar, from which stale sources would be picked up. -->
+      <!-- Deletes the previous build's jars. Maven installs by hard link, so overwriting one would change the installed library, and shading
+           would pick up stale classes and sources. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>earlier-sources</id>
+            <id>earlier-jars</id>
             <goals>
               <goal>clean</goal>
             </goals>
@@ -115,7 +116,7 @@
                 <fileset>
                   <directory>${project.build.directory}</directory>
                   <includes>
-                    <include>*-sources.jar</include>
+                    <include>*.jar</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -123,11 +124,9 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Rebuilds the jar; otherwise shading would start from the previous shaded jar and keep its classes. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <forceCreation>true</forceCreation>
           <archive>
             <addMavenDescriptor>false</addMavenDescriptor>
           </archive>
@@ -229,6 +228,39 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../store/view/src/main/java;${project.basedir}/../store/net/src/main/java;${project.basedir}/../store/cluster/src/main/java</sourcepath>
+          <sourceFileIncludes>
+            <include>kvstore/*.java</include>
+            <include>kvstore/view/*.java</include>
+            <include>kvstore/explain/*.java</include>
+            <include>kvstore/io/*.java</include>
+            <include>kvstore/watch/*.java</include>
+            <include>kvstore/cluster/recipes/*.java</include>
+            <include>kvstore/net/*.java</include>
+            <include>kvstore/net/link/Authentication.java</include>
+            <include>kvstore/net/link/Certificates.java</include>
+            <include>kvstore/net/link/Encryption.java</include>
+          </sourceFileIncludes>
+          <sourceFileExcludes>
+            <exclude>kvstore/net/KvServer.java</exclude>
+            <exclude>kvstore/net/PatientService.java</exclude>
+            <exclude>kvstore/net/ServedStore.java</exclude>
+            <exclude>kvstore/net/StoreFigures.java</exclude>
+            <exclude>kvstore/net/WireForms.java</exclude>
+          </sourceFileExcludes>
+          <!-- The sources refer to the server's, which need it. -->
+          <additionalDependencies>
+            <dependency>
+              <groupId>io.grpc</groupId>
+              <artifactId>grpc-services</artifactId>
+              <version>${grpc.version}</version>
+            </dependency>
+          </additionalDependencies>
+        </configuration>
       </plugin>
       <!-- The installed POM references no parent and none of our modules, so it is self-contained. -->
       <plugin>

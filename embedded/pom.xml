@@ -49,12 +49,13 @@
 
   <build>
     <plugins>
-      <!-- Deletes the previous build's sources jar, from which stale sources would be picked up. -->
+      <!-- Deletes the previous build's jars. Maven installs by hard link, so overwriting one would change the installed library, and shading
+           would pick up stale classes and sources. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>earlier-sources</id>
+            <id>earlier-jars</id>
             <goals>
               <goal>clean</goal>
             </goals>
@@ -65,7 +66,7 @@
                 <fileset>
                   <directory>${project.build.directory}</directory>
                   <includes>
-                    <include>*-sources.jar</include>
+                    <include>*.jar</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -73,11 +74,9 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Rebuilds the jar; otherwise shading would start from the previous shaded jar and keep its classes. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <forceCreation>true</forceCreation>
           <archive>
             <addMavenDescriptor>false</addMavenDescriptor>
           </archive>
@@ -156,31 +155,11 @@
       </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>javadoc</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <!-- The packages of the types that appear in the API. -->
-              <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../view/src/main/java</sourcepath>
-              <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.txn:kvstore.optimistic:kvstore.twophase:kvstore.serializable:kvstore.io.sim</excludePackageNames>
-              <doclint>all,-missing</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <quiet>true</quiet>
-              <notimestamp>true</notimestamp>
-              <!-- The process exits before the C2 compiler would pay off. -->
-              <additionalJOptions>
-                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
-              </additionalJOptions>
-              <!-- Links to Java's own documentation would need the network. -->
-              <detectJavaApiLink>false</detectJavaApiLink>
-              <detectOfflineLinks>false</detectOfflineLinks>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <!-- The packages of the types that appear in the API. -->
+          <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../store/view/src/main/java</sourcepath>
+          <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.txn:kvstore.optimistic:kvstore.twophase:kvstore.serializable:kvstore.io.sim</excludePackageNames>
+        </configuration>
       </plugin>
       <!-- The installed POM references no parent and none of our modules, so it is self-contained. -->
       <plugin>

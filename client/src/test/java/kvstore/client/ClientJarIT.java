@@ -145,6 +145,15 @@ class ClientJarIT {
         assertThat(files(sources).keySet()).contains("kvstore/net/KvClient.java", "kvstore/cluster/recipes/Lock.java");
     }
 
+    @Test
+    void includesTheJavadocOfTheClientButNotOfTheServer() throws IOException {
+        Path javadoc = JAR.resolveSibling(String.valueOf(JAR.getFileName()).replaceFirst("\\.jar$", "-javadoc.jar"));
+
+        assertThat(files(javadoc).keySet())
+                .contains("kvstore/net/KvClient.html", "kvstore/cluster/recipes/Lock.html", "kvstore/view/StoreMap.html")
+                .doesNotContain("kvstore/net/KvServer.html");
+    }
+
     /** Returns a jar's files by name, with one character per byte. */
     private static Map<String, String> files(Path file) throws IOException {
         Map<String, String> files = new TreeMap<>();
