@@ -150,7 +150,8 @@ class ClientJarIT {
         Path javadoc = JAR.resolveSibling(String.valueOf(JAR.getFileName()).replaceFirst("\\.jar$", "-javadoc.jar"));
 
         assertThat(files(javadoc).keySet())
-                .contains("kvstore/net/KvClient.html", "kvstore/cluster/recipes/Lock.html", "kvstore/view/StoreMap.html")
+                .contains(
+                        "kvstore/net/KvClient.html", "kvstore/cluster/recipes/Lock.html", "kvstore/view/StoreMap.html")
                 .doesNotContain("kvstore/net/KvServer.html");
     }
 

@@ -86,7 +86,8 @@ class EmbeddedJarIT {
     void sourcesAndDocumentationOfTheApiComeWithIt() throws IOException {
         assertThat(entries(beside("sources")))
                 .contains("kvstore/StorageEngine.java", "kvstore/leveled/LeveledEngine.java");
-        assertThat(entries(beside("javadoc"))).contains("kvstore/StorageEngine.html", "kvstore/view/KeySpace.html", "kvstore/view/StoreMap.html");
+        assertThat(entries(beside("javadoc")))
+                .contains("kvstore/StorageEngine.html", "kvstore/view/KeySpace.html", "kvstore/view/StoreMap.html");
     }
 
     private static Path beside(String classifier) {

@@ -108,8 +108,9 @@ class PackagesIT {
 
     @Test
     void runtimeHasExcelsCodePages() throws Exception {
-        assertThat(shell.run("printf 'key,value\\na,\\310\\307\\n' | tarball/bin/kv --data arabic import - --encoding windows-1256"
-                        + " && tarball/bin/kv --data arabic export - | od -An -tx1 | tr -d ' \\n'"))
+        assertThat(shell.run(
+                        "printf 'key,value\\na,\\310\\307\\n' | tarball/bin/kv --data arabic import - --encoding windows-1256"
+                                + " && tarball/bin/kv --data arabic export - | od -An -tx1 | tr -d ' \\n'"))
                 .contains("d8a8d8a7");
     }
 

@@ -84,7 +84,9 @@ public final class ImportCommand extends Subcommand {
                 Importer.check(flags.entries(new TextFile(in, isGzip, encoding)));
             } catch (ZipException | EOFException e) {
                 throw new IllegalArgumentException(
-                        "the gzip file is corrupt or truncated; 'gzip -t' checks it; nothing was imported", e);
+                        "the gzip file is corrupt or truncated, or has other bytes at its end; 'gzip -t' checks it;"
+                                + " nothing was imported",
+                        e);
             } catch (IllegalArgumentException e) {
                 if (!(e.getCause() instanceof StrayQuoteException)) {
                     throw e;

@@ -40,13 +40,12 @@ final class ColumnMapping {
         this.options = options;
         names = names(firstRow.cells(), options.hasHeader());
         boolean isPair = !options.hasHeader() && names.size() == 2;
-        key = find(options.key().orElse(isPair ? "1" : "key"));
-        if (options.header().isEmpty()
-                && options.namesInHeader().isEmpty()
-                && !firstRow.cells().get(key).isBlank()) {
-            throw new IllegalArgumentException("this row has the cell '" + names.get(key)
+        String keyName = options.key().orElse(isPair ? "1" : "key");
+        if (options.header().isEmpty() && options.namesInHeader().isEmpty() && isNamedIn(firstRow.cells(), keyName)) {
+            throw new IllegalArgumentException("this row has the cell '" + keyName
                     + "', so it may be data or a header; pass --no-header or --header");
         }
+        key = find(keyName);
         boolean isWholeRow = isWholeRow(options);
         value = isWholeRow ? WHOLE_ROW : find(options.value().orElse(isPair ? "2" : "value"));
         if (isWholeRow && new HashSet<>(names).size() < names.size()) {
