@@ -24,7 +24,7 @@ final class ResultTable {
             """
             Values have %d bytes. Messages include requests, replies and heartbeats.
             Times: the median of %d rounds or %d faults, and the largest deviation from it.
-            A lost write was acknowledged, but was not read back after the repair.
+            A lost write was acknowledged, but was absent or wrong when it was read back.
             Needs an operator: a write failed for %d seconds. A dash: not measured.
             """,
             Ledger.VALUE_BYTES,
@@ -75,7 +75,7 @@ final class ResultTable {
                 "  writes resume, ms",
                 kind,
                 fault -> fault.operator() == null ? estimate(fault.outageMillis()) : "needs an operator");
-        faultRow("  repair", kind, fault -> fault.operator() == null ? "automatic" : fault.operator());
+        faultRow("  operator's action", kind, fault -> fault.operator() == null ? "none" : fault.operator());
     }
 
     private void faultRow(String label, Function<WeekResult, @Nullable Fault> kind, Function<Fault, String> cell) {

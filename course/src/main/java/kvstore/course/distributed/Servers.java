@@ -21,6 +21,7 @@ import kvstore.course.launch.Deployment;
 import kvstore.course.launch.Program;
 import kvstore.course.learn.Watchdog;
 import kvstore.course.learn.Week;
+import kvstore.course.standalone.ServiceProcess;
 import kvstore.io.RealDisk;
 import kvstore.simple.operations.PasswordFile;
 import kvstore.simple.operations.PasswordHash;
@@ -42,7 +43,7 @@ final class Servers implements Closeable {
     private final Path directory;
     private final Program program;
     private final Environment environment;
-    private final String password;
+    private final String password = UUID.randomUUID().toString();
     private final Thread owner = Thread.currentThread();
 
     /** The replicas of each shard. A router is in front of several shards. */
@@ -62,10 +63,9 @@ final class Servers implements Closeable {
                 // A killed JVM deletes none of its files, so it must have none outside the directory.
                 "-Djava.io.tmpdir=" + temporary(),
                 "-XX:+PerfDisableSharedMem",
+                "-D" + ServiceProcess.KEEP_PASSWORD + "=true",
                 "-D" + Watchdog.OWNER + "=" + ProcessHandle.current().pid()));
         this.environment = environment;
-        this.password = Objects.requireNonNullElse(
-                environment.variable(PasswordFile.VARIABLE), UUID.randomUUID().toString());
         this.shards = switch (week) {
             case WEEK4 -> List.of(List.of("server"));
             case WEEK5 -> List.of(List.of("s1"), List.of("s2"));

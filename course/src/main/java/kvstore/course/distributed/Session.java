@@ -29,14 +29,15 @@ final class Session implements Closeable {
         return call(command, expected, TIMEOUT);
     }
 
-    /** Repeats a command until its reply has the expected type. Throws if an attempt fails after the timeout. */
+    /** Repeats a command until its reply has the expected type. The timeout begins with the first failure. */
     <T extends Reply> T call(Command command, Class<T> expected, Duration timeout)
             throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (true) {
+        long deadline = 0;
+        for (boolean isFirst = true; ; isFirst = false) {
             try {
                 return send(servers.get(current), command).as(expected);
             } catch (IOException e) {
+                deadline = isFirst ? System.nanoTime() + timeout.toNanos() : deadline;
                 if (System.nanoTime() - deadline >= 0) {
                     throw new IOException(command.name() + " keeps failing: " + e.getMessage(), e);
                 }

@@ -23,6 +23,9 @@ public record ServiceProcess(String name, Path directory, int port, Path backups
     /** The subdirectory with the store of a single server. */
     public static final String STORE = "store";
 
+    /** The system property that makes a process ignore a new password in its environment. */
+    public static final String KEEP_PASSWORD = "kv.keep.password";
+
     /** Returns the directory for backups. It is beside the data directory, so that deleting the data spares it. */
     public static Path backupsOf(Path data) {
         return Path.of(data.toAbsolutePath().normalize() + "-backups");
@@ -42,8 +45,8 @@ public record ServiceProcess(String name, Path directory, int port, Path backups
 
     /** Starts the service of an open backend, and stops it when the JVM exits. */
     void start(Backend backend) throws IOException {
-        PasswordHash password =
-                new PasswordFile(RealDisk.instance(), directory).open(System.getenv(PasswordFile.VARIABLE));
+        PasswordHash password = new PasswordFile(RealDisk.instance(), directory)
+                .open(Boolean.getBoolean(KEEP_PASSWORD) ? null : System.getenv(PasswordFile.VARIABLE));
         BackupFolder folder = new BackupFolder(RealDisk.instance(), backups);
         Service service = new Service(port, port + METRICS_PORT_DISTANCE, password, backend, folder);
         stopOnExit(name, service::stop);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import kvstore.course.distributed.Ledger.Loss;
 import kvstore.simple.operations.Login;
@@ -94,6 +95,21 @@ class AccountingTest {
 
         assertThat(millis.orElseThrow()).isGreaterThanOrEqualTo(10.0 * Session.RETRY_DELAY.toMillis());
         assertThat(ledger.check(clients)).isEqualTo(new Loss(0, 3 * Outage.WRITES));
+    }
+
+    @Test
+    void writeThatFailsOnceAfterALongWaitIsRetried() throws Exception {
+        Duration timeout = Duration.ofMillis(50);
+        AtomicInteger attempts = new AtomicInteger();
+        Outage.Fault slowFailure = () -> rejected = _ -> {
+            long start = System.nanoTime();
+            while (attempts.get() == 0 && System.nanoTime() - start < timeout.toNanos()) {
+                LockSupport.parkNanos(timeout.toNanos());
+            }
+            return attempts.getAndIncrement() == 0;
+        };
+
+        assertThat(Outage.measure(ledger, clients.first(), slowFailure, timeout)).isPresent();
     }
 
     @Test

@@ -44,13 +44,13 @@ class ResultTableTest {
                 leading process killed              n2             –
                   writes lost               0 of 1,235             –
                   writes resume, ms           500 ±100             –
-                  repair                     automatic             –
+                  operator's action               none             –
 
                 its disk lost as well               n3             –
                   writes lost               7 of 1,973             –
                   writes resume, ms           needs an             –
                                               operator
-                  repair                 restart empty             –
+                  operator's action      restart empty             –
                 """);
     }
 

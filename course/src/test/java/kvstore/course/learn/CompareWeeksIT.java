@@ -16,6 +16,7 @@ import kvstore.cli.Main;
 import kvstore.cli.Run;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.repeat.LongTest;
+import kvstore.simple.operations.PasswordFile;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -53,7 +54,7 @@ class CompareWeeksIT {
         assertThat(cells("writes lost, no fault")).singleElement().asString().matches(NONE);
         assertThat(cells("  writes lost").get(0)).as("killed").matches(NONE);
         assertThat(cells("  writes lost").get(1)).as("disk lost").matches(SOME);
-        assertThat(cells("  repair")).containsExactly("restart", "promote b");
+        assertThat(cells("  operator's action")).containsExactly("restart", "promote b");
     }
 
     @Test
@@ -109,10 +110,10 @@ class CompareWeeksIT {
         assertThat(number(raft, "fsyncsPerWrite")).isGreaterThanOrEqualTo(2);
         assertThat(number(raft, "largestShare")).isEqualTo(1);
         assertThat(number(raft, "diskLost.loss.lost")).isZero();
-        assertThat(cells("  repair"))
+        assertThat(cells("  operator's action"))
                 .satisfiesExactly(
-                        killed -> assertThat(killed).matches("restart +automatic"),
-                        diskLost -> assertThat(diskLost).matches("restart empty +automatic"));
+                        killed -> assertThat(killed).matches("restart +none"),
+                        diskLost -> assertThat(diskLost).matches("restart empty +none"));
     }
 
     @Test
@@ -123,22 +124,13 @@ class CompareWeeksIT {
 
         assertThat(cells("largest share of keys")).singleElement().asString().matches("[5-7][0-9] %");
         assertThat(cells("  writes lost")).hasSize(2).allMatch(cell -> cell.matches(NONE));
-        assertThat(cells("  repair")).containsExactly("automatic", "automatic");
+        assertThat(cells("  operator's action")).containsExactly("none", "none");
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot send a signal there")
     void signalWhileProcessesStartLeavesNothingBehind() throws Exception {
-        Process kv = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "compare",
-                        "week6",
-                        "--in=" + scratch)
-                .redirectErrorStream(true)
-                .start();
+        Process kv = process("week6").start();
         try {
             Eventually.isTrue(() -> kv.children().count() == 2);
             List<ProcessHandle> servers = kv.children().toList();
@@ -152,6 +144,35 @@ class CompareWeeksIT {
         } finally {
             kv.destroyForcibly();
         }
+    }
+
+    /** The chapters export a password. Its slow hash would turn the login at a new leader into an outage. */
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot send a signal there")
+    void exportedPasswordDoesNotSlowTheLogins() throws Exception {
+        ProcessBuilder builder = process("week10");
+        builder.environment().put(PasswordFile.VARIABLE, "from the chapter");
+        Process kv = builder.start();
+        try {
+            Eventually.isTrue(() -> kv.children().count() == 3);
+            Path node;
+            try (Stream<Path> directories = Files.list(scratch)) {
+                node = directories.findFirst().orElseThrow().resolve("week10/cluster/n1");
+            }
+            Eventually.isTrue(() -> Files.readString(node.resolve("log.txt")).contains("listens on port"));
+
+            assertThat(node.resolve("PASSWORD")).content().contains("iterations 1\n");
+        } finally {
+            kv.toHandle().destroy();
+            kv.waitFor();
+        }
+    }
+
+    private ProcessBuilder process(String week) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String classPath = System.getProperty("java.class.path");
+        return new ProcessBuilder(java, "-cp", classPath, Main.class.getName(), "compare", week, "--in=" + scratch)
+                .redirectErrorStream(true);
     }
 
     private int compareMine(Week week) {
