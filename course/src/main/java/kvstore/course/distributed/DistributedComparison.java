@@ -113,33 +113,24 @@ public final class DistributedComparison {
         return results.stream().allMatch(week -> week.diskLost != null) ? ExitStatus.DONE : ExitStatus.IO_ERROR;
     }
 
-    /** Compiles all copies before anything runs, so that a compile error costs no wait. */
+    /** Compiles all copies first, so that a compile error costs no wait. Our code replaces a week that was skipped. */
     private Map<Week, Program> compile(Path scratch) throws IOException {
-        Map<Week, Path> copies = context.flags().mine ? copies() : Map.of();
+        StudentCode code = context.flags().mine ? new StudentCode(context.environment()) : null;
+        List<Week> skipped = new ArrayList<>();
         Map<Week, Program> programs = new LinkedHashMap<>();
         for (Week week : weeks) {
-            programs.put(week, Program.of(week, scratch, copies.get(week), context.environment()));
-        }
-        return programs;
-    }
-
-    /** Finds the student's working copies. As in {@code kv learn run}, our code replaces a week that was skipped. */
-    private Map<Week, Path> copies() throws IOException {
-        StudentCode code = new StudentCode(context.environment());
-        Map<Week, Path> copies = new LinkedHashMap<>();
-        for (Week week : weeks) {
-            if (code.hasCopy(week)) {
-                copies.put(week, code.directory(week));
+            Path copy = code != null && code.hasCopy(week) ? code.directory(week) : null;
+            if (code != null && copy == null) {
+                skipped.add(week);
             }
+            programs.put(week, Program.of(week, scratch, copy, context.environment()));
         }
-        if (copies.isEmpty()) {
+        if (skipped.equals(weeks)) {
             throw new IllegalArgumentException("--mine needs a working copy of one of these weeks; begin with"
                     + " 'kv learn start " + weeks.getLast() + "', or leave out --mine");
         }
-        weeks.stream()
-                .filter(week -> !copies.containsKey(week))
-                .forEach(week -> context.note("You have no copy of " + week + ", so our code is used."));
-        return copies;
+        skipped.forEach(week -> context.note("You have no copy of " + week + ", so our code is used."));
+        return programs;
     }
 
     /** A failure ends only this week's experiment. Its remaining cells stay empty. */

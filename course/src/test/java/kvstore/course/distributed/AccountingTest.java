@@ -109,7 +109,8 @@ class AccountingTest {
             return attempts.getAndIncrement() == 0;
         };
 
-        assertThat(Outage.measure(ledger, clients.first(), slowFailure, timeout)).isPresent();
+        assertThat(Outage.measure(ledger, clients.first(), slowFailure, timeout))
+                .isPresent();
     }
 
     @Test
