@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>kvstore</groupId>
   <artifactId>kvstore</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Distributed key-value store</name>
   <description>A key-value store in Java, built week by week: each milestone is a module of its own.</description>
