@@ -11,7 +11,6 @@ import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Address;
-import kvstore.net.link.SoftwareVersion;
 
 /**
  * A cache of the members' client URLs, and of the releases behind them. Neither is part of the replicated membership.
@@ -105,10 +104,7 @@ final class ClientUrls {
 
     void note(NodeStatus status) {
         urls.put(status.getNode(), status.getEtcdUrl());
-        String release = status.getSoftware();
-        if (!status.getEtcdUrl().isEmpty()
-                && UNSIGNED_RELEASES.contains(release)
-                && !release.equals(SoftwareVersion.VERSION)) {
+        if (!status.getEtcdUrl().isEmpty() && UNSIGNED_RELEASES.contains(status.getSoftware())) {
             unsigned.add(status.getNode());
         } else {
             unsigned.remove(status.getNode());
