@@ -150,7 +150,8 @@ final class PublishCommand implements Callable<Integer> {
     private GrowthReport sizes() throws IOException {
         long cacheBytes = (quick ? 1 : 64) * CommonOptions.MIB;
         long memtableBytes = (quick ? 1 : 16) * CommonOptions.MIB;
-        GrowthSettings settings = GrowthSettings.beyondCache(TIMES_CACHE, memtableBytes, cacheBytes, 1, common.seed);
+        GrowthSettings settings =
+                new GrowthSettings(TIMES_CACHE * cacheBytes, memtableBytes, cacheBytes, 1, common.seed);
         List<SubjectProvider> providers = LARGE.stream()
                 .filter(name ->
                         Subjects.all().stream().anyMatch(store -> store.name().equals(name)))

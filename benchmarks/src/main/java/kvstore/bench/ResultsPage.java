@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kvstore.bench.growth.GrowthReport;
-import kvstore.bench.growth.Sweep;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Table;
@@ -119,7 +118,7 @@ public final class ResultsPage {
                 sizes.settings().memtableBytes() >> 20,
                 String.join(" ", sizes.jvmArguments())));
         Table table = new Table("keys and values, MB", LARGE);
-        for (long step : Sweep.steps(sizes.settings())) {
+        for (long step : sizes.settings().steps()) {
             table.row(
                     String.format(Locale.ROOT, "%,d", step / 1_000_000),
                     LARGE.stream().map(metric -> both(step, metric)).toList());

@@ -69,8 +69,8 @@ final class SizesCommand implements Callable<Integer> {
         CommonOptions.requireWithin("--limit", limit, 1, 86_400);
         ChildJvm.requireStarting("--java", jvmArguments);
         long cacheBytes = common.cache * CommonOptions.MIB;
-        GrowthSettings settings = GrowthSettings.beyondCache(
-                mostTimes, common.memtable * CommonOptions.MIB, cacheBytes, seconds, common.seed);
+        GrowthSettings settings = new GrowthSettings(
+                mostTimes * cacheBytes, common.memtable * CommonOptions.MIB, cacheBytes, seconds, common.seed);
         GrowthReport report = new GrowthRunner(
                         settings,
                         common.providers(DEFAULT_STORES),

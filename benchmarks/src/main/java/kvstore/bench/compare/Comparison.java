@@ -169,11 +169,9 @@ public record Comparison(
                         : "");
     }
 
-    private ChildJvm child(Contender contender, Path own, Path libraries) {
+    private ChildJvm child(Contender contender, Path own, Path libraries) throws IOException {
+        Files.writeString(own.resolve(MeasuredProcess.LOAD), Json.write(load));
         List<String> arguments = new ArrayList<>(List.of(own.toString()));
-        List<String> ofLoad = load.toArguments();
-        arguments.add(Integer.toString(ofLoad.size()));
-        arguments.addAll(ofLoad);
         arguments.addAll(contender.toArguments());
         List<String> flags = new ArrayList<>(javaOptions);
         flags.addAll(LiveHeap.JVM_FLAGS);

@@ -80,7 +80,8 @@ public final class ComparisonText {
     }
 
     private void findings(TradeOff tradeOff) {
-        paragraph(tradeOff.title() + (tradeOff.findings().isEmpty() ? ": no clear gain or cost" : ":"));
+        paragraph(tradeOff.title()
+                + (tradeOff.findings().isEmpty() ? ": no clear gain or cost in the counts; see the times" : ":"));
         for (TradeOff.Finding finding : tradeOff.findings()) {
             String claim = pad(
                     " " + finding.kind() + " " + pad(finding.topic().toString(), 9) + finding.evidence(),

@@ -48,21 +48,13 @@ record EventMarker(Kind kind, double fromMillis, double toMillis, int count, dou
     /** Sorts the marks by kind and time, and merges adjacent marks of the same kind. */
     static List<EventMarker> joined(List<EventMarker> marks) {
         List<EventMarker> joined = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            List<EventMarker> ofKind = marks.stream()
-                    .filter(mark -> mark.kind == kind)
-                    .sorted(Comparator.comparingDouble(EventMarker::fromMillis))
-                    .toList();
-            List<EventMarker> done = new ArrayList<>();
-            for (EventMarker mark : ofKind) {
-                int last = done.size() - 1;
-                if (last >= 0 && mark.fromMillis - done.get(last).toMillis <= GAP_MILLIS) {
-                    done.set(last, done.get(last).and(mark));
-                } else {
-                    done.add(mark);
-                }
-            }
-            joined.addAll(done);
+        for (EventMarker mark : marks.stream()
+                .sorted(Comparator.comparing(EventMarker::kind).thenComparingDouble(EventMarker::fromMillis))
+                .toList()) {
+            boolean adjacent = !joined.isEmpty()
+                    && joined.getLast().kind == mark.kind
+                    && mark.fromMillis - joined.getLast().toMillis <= GAP_MILLIS;
+            joined.add(adjacent ? joined.removeLast().and(mark) : mark);
         }
         return joined;
     }

@@ -2,7 +2,6 @@ package kvstore.bench.compare;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.Compression;
 import kvstore.bench.workload.KeyChoice;
@@ -12,7 +11,7 @@ import kvstore.bench.workload.Workload;
 import kvstore.bench.workload.WorkloadRunner.Limit;
 
 /**
- * The benchmark parameters common to all contenders, passed to their processes as arguments.
+ * The benchmark parameters common to all contenders, passed to their processes as JSON.
  *
  * @param workloads the workloads, in execution order
  * @param entries the number of keys in a filled store
@@ -30,7 +29,6 @@ public record LoadSettings(
         KeyChoice keys,
         long seed,
         List<Integer> sizes) {
-    private static final int OTHERS = 7;
     private static final int LONGEST_WARM_UP = 10_000;
     private static final int SCAN_SHARE = 10;
     private static final int INSERTED_SHARE = 10;
@@ -45,18 +43,6 @@ public record LoadSettings(
     public LoadSettings {
         workloads = workloads.stream().distinct().sorted().toList();
         sizes = sizes.stream().distinct().sorted().toList();
-    }
-
-    /** Creates a load with a single size. */
-    public LoadSettings(
-            List<Workload> workloads,
-            int entries,
-            int valueBytes,
-            int threads,
-            int compressiblePercent,
-            KeyChoice keys,
-            long seed) {
-        this(workloads, entries, valueBytes, threads, compressiblePercent, keys, seed, List.of(entries));
     }
 
     /** Returns a memtable size at which the data fills enough tables to show what compaction is for. */
@@ -133,30 +119,5 @@ public record LoadSettings(
     LoadSettings warmUp() {
         int fewer = Math.min(entries, LONGEST_WARM_UP);
         return new LoadSettings(workloads, fewer, valueBytes, threads, compressiblePercent, keys, ~seed, sizes);
-    }
-
-    List<String> toArguments() {
-        List<String> arguments = new ArrayList<>(List.of(
-                Integer.toString(entries),
-                Integer.toString(valueBytes),
-                Integer.toString(threads),
-                Integer.toString(compressiblePercent),
-                keys.name(),
-                Long.toString(seed),
-                sizes.stream().map(String::valueOf).collect(Collectors.joining(","))));
-        workloads.forEach(workload -> arguments.add(workload.name()));
-        return arguments;
-    }
-
-    static LoadSettings fromArguments(List<String> arguments) {
-        return new LoadSettings(
-                arguments.stream().skip(OTHERS).map(Workload::valueOf).toList(),
-                Integer.parseInt(arguments.get(0)),
-                Integer.parseInt(arguments.get(1)),
-                Integer.parseInt(arguments.get(2)),
-                Integer.parseInt(arguments.get(3)),
-                KeyChoice.valueOf(arguments.get(4)),
-                Long.parseLong(arguments.get(5)),
-                Stream.of(arguments.get(6).split(",", -1)).map(Integer::valueOf).toList());
     }
 }

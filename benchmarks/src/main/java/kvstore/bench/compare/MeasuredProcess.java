@@ -21,6 +21,9 @@ public final class MeasuredProcess implements Comparison.Measurer {
     /** The request for {@link #prepare}. Any other request is the number of a run. */
     static final String PREPARE = "prepare";
 
+    /** The file with the {@link LoadSettings}. */
+    static final String LOAD = "load.json";
+
     /** The file with the reply to the last request. */
     static final String REPLY = "reply.json";
 
@@ -45,14 +48,12 @@ public final class MeasuredProcess implements Comparison.Measurer {
     /**
      * Entry point of the child process.
      *
-     * @param arguments a directory, the number of load arguments, the load, and the contender
+     * @param arguments the directory that holds the load, and the contender
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path directory = Path.of(arguments[0]);
-        List<String> all = List.of(arguments);
-        int loadEnds = 2 + Integer.parseInt(arguments[1]);
-        LoadSettings load = LoadSettings.fromArguments(all.subList(2, loadEnds));
-        Contender contender = Contender.fromArguments(all.subList(loadEnds, all.size()));
+        LoadSettings load = Json.read(directory.resolve(LOAD), LoadSettings.class);
+        Contender contender = Contender.fromArguments(List.of(arguments).subList(1, arguments.length));
         MeasuredProcess process = new MeasuredProcess(contender, load, directory, System::nanoTime);
         ChildSession.serve(request -> Files.writeString(
                 directory.resolve(REPLY),
@@ -98,7 +99,7 @@ public final class MeasuredProcess implements Comparison.Measurer {
                 phases.addAll(run.phases());
                 if (workloads.equals(sized.stores().getLast())) {
                     Measurements peaks = Measurements.empty();
-                    memory.addTo(peaks, "");
+                    memory.addTo(peaks);
                     ProcessResults found = run.found(events.mark(phases), Map.copyOf(peaks.metrics()));
                     runs.add(new Run(contender.name(), number, found, run.recover(tablesPerGet(sized)), smaller));
                 }

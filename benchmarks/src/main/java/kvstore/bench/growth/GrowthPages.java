@@ -18,6 +18,7 @@ import kvstore.bench.store.Subjects;
 /** Renders the results of {@code SizesCommand} as Markdown with linked plots, or as HTML with inline plots. */
 public record GrowthPages(GrowthReport report, GrowthNotes notes) {
     private static final String TITLE = "How speed falls with the size of the data";
+    private static final String AXIS = "Bytes of keys and values";
 
     public String markdown() {
         Page page = new MarkdownPage(TITLE);
@@ -38,7 +39,7 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
         for (GrowthPlot figure : report.figures()) {
             page.heading(capitalised(figure.title()));
             showPlot.accept(figure);
-            page.paragraph(capitalised(figure.unit()) + "; " + Sweep.constant(report.settings()) + ".");
+            page.paragraph(capitalised(figure.unit()) + "; " + report.settings().constant() + ".");
             page.paragraph(notes.of(figure));
             page.table(table(figure));
             page.list(gaps(figure));
@@ -47,7 +48,7 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
     }
 
     public LogLogPlot plot(GrowthPlot figure) {
-        List<Long> steps = Sweep.steps(report.settings());
+        List<Long> steps = report.settings().steps();
         List<Series> series = new ArrayList<>();
         for (StoreInfo store : report.stores()) {
             series.add(new Series(
@@ -59,7 +60,7 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
         }
         return new LogLogPlot(
                 figure.title(),
-                Sweep.AXIS,
+                AXIS,
                 figure.unit(),
                 steps.stream().map(Long::doubleValue).toList(),
                 GrowthPlot::step,
@@ -93,24 +94,27 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
                 report.rounds() == 1 ? "one round" : "medians of " + report.rounds() + " rounds");
     }
 
+    /** Extra columns have a statistic of this project's engines that explains changes in throughput. */
     private Table table(GrowthPlot figure) {
         List<String> columns =
                 new ArrayList<>(report.stores().stream().map(StoreInfo::name).toList());
-        GrowthColumn more = GrowthColumn.beside(figure);
+        boolean fills = figure.name().equals("fillrandom");
+        String statistic = fills ? "tables" : figure.name() + ".hits";
         List<String> ours = columns.stream()
                 .filter(Subjects::isOwn)
-                .filter(store -> report.most(store, more.figure()).orElse(0) > 0)
+                .filter(store -> report.most(store, statistic).orElse(0) > 0)
                 .toList();
-        ours.forEach(store -> columns.add(more.title(store)));
-        Table table = new Table(Sweep.AXIS.toLowerCase(Locale.ROOT), columns);
-        for (long step : Sweep.steps(report.settings())) {
+        ours.forEach(store -> columns.add((fills ? "tables of " : "blocks from the cache, %, ") + store));
+        Table table = new Table(AXIS.toLowerCase(Locale.ROOT), columns);
+        for (long step : report.settings().steps()) {
             List<String> cells = new ArrayList<>();
             for (StoreInfo store : report.stores()) {
                 OptionalDouble value = report.median(step, store.name(), figure.name());
                 cells.add(value.isEmpty() ? "–" : Numbers.rate(value));
             }
             for (String store : ours) {
-                cells.add(more.cell(report.median(step, store, more.figure())));
+                OptionalDouble value = report.median(step, store, statistic);
+                cells.add(value.isEmpty() ? "–" : Long.toString(Math.round(value.getAsDouble() * (fills ? 1 : 100))));
             }
             table.row(String.format(Locale.ROOT, "%,d", step), cells);
         }
@@ -124,7 +128,7 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
                         Locale.ROOT,
                         "%s, %s %,d: %s",
                         gap.store(),
-                        Sweep.AXIS.toLowerCase(Locale.ROOT),
+                        AXIS.toLowerCase(Locale.ROOT),
                         gap.step(),
                         gap.failure()))
                 .distinct()

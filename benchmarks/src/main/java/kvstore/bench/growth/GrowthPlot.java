@@ -1,9 +1,14 @@
 package kvstore.bench.growth;
 
+import java.util.List;
 import java.util.Locale;
 
 /** One plot: a workload's throughput over the steps. */
 public record GrowthPlot(String name) {
+    /** The workloads measured at each step, in the order of the plots. */
+    static final List<String> METRICS =
+            List.of("readrandom", "readhot", "readmissing", "seekrandom", "readseq", "fillrandom");
+
     /** Returns the ID used in notes files, such as {@code sizes-fillrandom}. */
     String id() {
         return "sizes-" + name;
@@ -23,18 +28,7 @@ public record GrowthPlot(String name) {
 
     /** Formats a tick label of the x axis. */
     static String step(double step) {
-        if (step >= 1 << 20 && step % (1 << 20) == 0) {
-            return String.format(Locale.ROOT, "%.0f Mi", step / (1 << 20));
-        }
-        if (step >= 1 << 10 && step % (1 << 10) == 0) {
-            return String.format(Locale.ROOT, "%.0f Ki", step / (1 << 10));
-        }
-        if (step >= 1_000_000) {
-            return String.format(Locale.ROOT, "%.0fM", step / 1e6);
-        }
-        return step >= 1_000
-                ? String.format(Locale.ROOT, "%.0fk", step / 1e3)
-                : String.format(Locale.ROOT, "%.0f", step);
+        return step % (1 << 20) == 0 ? ((long) step >> 20) + " Mi" : ((long) step >> 10) + " Ki";
     }
 
     /** Formats a tick label of the throughput axis. */

@@ -7,4 +7,4 @@ import java.util.Map;
  *
  * @param failure the reason why results are missing, or an empty string
  */
-public record GrowthPoint(Sweep sweep, long step, String store, Map<String, Double> figures, String failure) {}
+public record GrowthPoint(long step, String store, Map<String, Double> figures, String failure) {}

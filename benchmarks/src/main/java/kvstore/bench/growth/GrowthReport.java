@@ -12,7 +12,6 @@ import kvstore.bench.store.StoreInfo;
  * The complete results of {@code SizesCommand}.
  *
  * @param command the command line as typed
- * @param sweeps the sweeps that were run
  */
 public record GrowthReport(
         String command,
@@ -21,11 +20,10 @@ public record GrowthReport(
         List<String> jvmArguments,
         int rounds,
         List<StoreInfo> stores,
-        List<Sweep> sweeps,
         List<GrowthPoint> points) {
     /** The plots, in order. */
     public List<GrowthPlot> figures() {
-        return Sweep.METRICS.stream().map(GrowthPlot::new).toList();
+        return GrowthPlot.METRICS.stream().map(GrowthPlot::new).toList();
     }
 
     /** Returns a metric's median over the rounds, without unit conversion. */

@@ -38,7 +38,7 @@ public record GrowthRunner(
         List<GrowthPoint> points = new ArrayList<>();
         int steps = 0;
         for (int round = 0; round < rounds; round++) {
-            for (long step : Sweep.steps(settings)) {
+            for (long step : settings.steps()) {
                 for (SubjectProvider provider : StoreRound.order(providers, steps++)) {
                     GrowthPoint point = measure(step, provider);
                     points.add(point);
@@ -49,23 +49,22 @@ public record GrowthRunner(
         List<StoreInfo> stores = providers.stream()
                 .map(provider -> StoreInfo.of(provider, Compression.NONE))
                 .toList();
-        return new GrowthReport(command, machine, settings, jvmArguments, rounds, stores, List.of(Sweep.SIZES), points);
+        return new GrowthReport(command, machine, settings, jvmArguments, rounds, stores, points);
     }
 
     private GrowthPoint measure(long step, SubjectProvider provider) {
         List<String> java = new ArrayList<>(jvmArguments);
         java.add(ChildJob.EXIT_WITHOUT_MEMORY);
-        Plan plan = Sweep.plan(step, settings);
+        Plan plan = settings.plan(step);
         StoreRound turn = StoreRound.take(
                 directory,
                 provider.name(),
                 (own, into) -> new ChildJob("sizes", provider, plan, own).run(GrowthWorker.class, java, into, limit));
-        return new GrowthPoint(
-                Sweep.SIZES, step, provider.name(), turn.measured().metrics(), turn.failure());
+        return new GrowthPoint(step, provider.name(), turn.measured().metrics(), turn.failure());
     }
 
     private static String describe(GrowthPoint point) {
-        String rates = Sweep.METRICS.stream()
+        String rates = GrowthPlot.METRICS.stream()
                 .filter(point.figures()::containsKey)
                 .map(name -> String.format(
                         Locale.ROOT, "%s %,.0f/s", name, point.figures().get(name)))

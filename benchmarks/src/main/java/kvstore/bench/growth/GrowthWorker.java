@@ -1,6 +1,5 @@
 package kvstore.bench.growth;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +55,7 @@ final class GrowthWorker {
             GrowthWorker worker =
                     new GrowthWorker(provider, plan, Files.createDirectories(directory.resolve("measured")));
             worker.runAll(Long.MAX_VALUE);
-            memory.addTo(worker.measured, "");
+            memory.addTo(worker.measured);
             return worker.measured;
         }
     }
@@ -91,7 +90,10 @@ final class GrowthWorker {
                 }
                 measured.add("fillrandom", outcome);
                 measured.add("fillrandom", operations / seconds);
-                addSpace(subject, own);
+                Long tables = subject.stats().get("num_sstables");
+                if (tables != null) {
+                    measured.add("tables", (double) tables);
+                }
                 return subject;
             } catch (Throwable e) {
                 Closing.after(e, subject);
@@ -124,13 +126,5 @@ final class GrowthWorker {
 
     private static long grown(String stat, Map<String, Long> before, Map<String, Long> after) {
         return after.getOrDefault(stat, 0L) - before.getOrDefault(stat, 0L);
-    }
-
-    private void addSpace(Subject subject, Path own) throws IOException {
-        measured.add("diskBytes", (double) subject.bytesOnDisk(own));
-        Long tables = subject.stats().get("num_sstables");
-        if (tables != null) {
-            measured.add("tables", (double) tables);
-        }
     }
 }

@@ -41,17 +41,16 @@ public final class MemoryWatch implements AutoCloseable {
     /**
      * Adds the peaks so far to the metrics.
      *
-     * @param prefix the prefix of the metric names
      * @throws IllegalStateException if sampling has failed
      */
-    public synchronized void addTo(Measurements measured, String prefix) throws IOException {
+    public synchronized void addTo(Measurements measured) throws IOException {
         if (looking.isDone()) {
             throw new IllegalStateException("the process's memory could not be read");
         }
         look();
-        measured.add(prefix + "peakResidentBytes", (double) ProcessMemory.now().peakResidentBytes());
-        measured.add(prefix + "peakAnonymousBytes", (double) anonymousBytes);
-        measured.add(prefix + "peakFileBytes", (double) fileBytes);
+        measured.add("peakResidentBytes", (double) ProcessMemory.now().peakResidentBytes());
+        measured.add("peakAnonymousBytes", (double) anonymousBytes);
+        measured.add("peakFileBytes", (double) fileBytes);
     }
 
     @Override

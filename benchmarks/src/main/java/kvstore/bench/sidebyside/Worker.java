@@ -65,7 +65,7 @@ public final class Worker {
             FileTree.delete(directory); // so that its writeback does not overlap the measurement
             Worker worker = new Worker(provider, plan, fresh(directory, "measured"));
             worker.runAll(Long.MAX_VALUE);
-            memory.addTo(worker.measured, "");
+            memory.addTo(worker.measured);
             return worker.measured;
         }
     }

@@ -204,7 +204,7 @@ final class ComparisonResults {
     ComparisonResult outcome() {
         return new ComparisonResult(
                 "./kv compare",
-                new LoadSettings(List.of(workload), 1_000_000, 100, threads, 0, KeyChoice.USUAL, 7),
+                new LoadSettings(List.of(workload), 1_000_000, 100, threads, 0, KeyChoice.USUAL, 7, List.of(1_000_000)),
                 new MachineInfo("a processor", 2, 8L << 30, "Linux", fileSystem, "Java 17", load),
                 names.stream().map(this::entrant).toList(),
                 runs.stream().mapToInt(ComparisonResult.Run::run).max().orElse(0) + 1,

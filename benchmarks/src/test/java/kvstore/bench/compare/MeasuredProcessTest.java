@@ -16,6 +16,7 @@ import kvstore.StoreOptions;
 import kvstore.TableOptions;
 import kvstore.bench.compare.ComparisonResult.Run;
 import kvstore.bench.process.ChildJvm;
+import kvstore.bench.report.Json;
 import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
 import kvstore.repeat.LongTest;
@@ -36,7 +37,9 @@ class MeasuredProcessTest {
     @ParameterizedTest
     @CsvSource({"map, 1", "lsm, 1", "leveled, 1", "map, 3", "lsm, 3", "leveled, 3"})
     void correctEnginePassesEveryWorkload(String engine, int threads) throws Exception {
-        Run run = run(engine, new LoadSettings(Workload.compared(), 2_000, 20, threads, 0, KeyChoice.USUAL, 7));
+        Run run = run(
+                engine,
+                new LoadSettings(Workload.compared(), 2_000, 20, threads, 0, KeyChoice.USUAL, 7, List.of(2_000)));
 
         assertThat(run.found().phases())
                 .hasSize(Workload.compared().size() + 1)
@@ -123,7 +126,7 @@ class MeasuredProcessTest {
                         .withCompaction(CompactionStrategy.TIERED)
                         .withTables(new TableOptions(512, Compression.NONE, 0)));
 
-        assertThat(LoadSettings.fromArguments(load.toArguments())).isEqualTo(load);
+        assertThat(Json.read(Json.write(load), LoadSettings.class)).isEqualTo(load);
         Contender again = Contender.fromArguments(contender.toArguments());
         assertThat(again.name()).isEqualTo("a name");
         assertThat(again.options()).hasToString(contender.options().toString());
@@ -131,16 +134,16 @@ class MeasuredProcessTest {
 
     @Test
     void itEndsWhenTheProcessThatStartedItIsGone() throws Exception {
-        LoadSettings large = new LoadSettings(List.of(Workload.FILLRANDOM), 10_000_000, 100, 1, 0, KeyChoice.USUAL, 7);
+        LoadSettings large = new LoadSettings(
+                List.of(Workload.FILLRANDOM), 10_000_000, 100, 1, 0, KeyChoice.USUAL, 7, List.of(10_000_000));
         Contender contender = new Contender("map", StorageEngine.named("map"), OPTIONS);
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 MeasuredProcess.class.getName(),
-                directory.toString(),
-                Integer.toString(large.toArguments().size())));
-        command.addAll(large.toArguments());
+                directory.toString()));
+        Files.writeString(directory.resolve(MeasuredProcess.LOAD), Json.write(large));
         command.addAll(contender.toArguments());
         Process process = new ProcessBuilder(command).start();
 
@@ -154,7 +157,7 @@ class MeasuredProcessTest {
     }
 
     private static LoadSettings load(int keys, Workload... workloads) {
-        return new LoadSettings(List.of(workloads), keys, 100, 1, 0, KeyChoice.USUAL, 7);
+        return new LoadSettings(List.of(workloads), keys, 100, 1, 0, KeyChoice.USUAL, 7, List.of(keys));
     }
 
     private static Contender contender(String engine) {

@@ -33,19 +33,19 @@ class SummaryTest {
         assertThat(summary(GROWING).replaceAll(" +", " ")).contains("""
                 leveled against lsm:
                  gain scans 3 vs 28 files read (9.3×) Levels, tuned 3.5
-                 cost writes 10.0 vs 2.00 µs (5×) LeveledPicker, tuned 3.5
                 """);
     }
 
     @Test
     void changedSettingIsTheCauseOfItsFindings() {
         ComparisonResult outcome = new ComparisonResults()
-                .reading(Workload.READMISSING)
+                .filesPerSeek(3)
                 .contender("leveled", 1e6, 1e6, 1e6)
+                .filesPerSeek(28)
                 .contender("leveled:filter=0", 1e5, 1e5, 1e5)
                 .outcome();
 
-        assertThat(summary(outcome)).containsPattern("cost gets .* BloomFilter, tuned 3.1");
+        assertThat(summary(outcome)).containsPattern("cost scans .* BloomFilter, tuned 3.1");
     }
 
     @Test
@@ -54,22 +54,15 @@ class SummaryTest {
     }
 
     @Test
-    void timeIsNotNamedIfTheIntervalsOverlap() {
-        ComparisonResult outcome = new ComparisonResults()
-                .contender("map", 500, 500, 100)
-                .contender("lsm", 100, 100, 100)
-                .outcome();
+    void findingsDoNotDependOnTheTimes() {
+        for (double rate : new double[] {190, 210, 900}) {
+            ComparisonResult outcome = new ComparisonResults()
+                    .contender("map", rate, rate, rate)
+                    .contender("lsm", 100, 100, 100)
+                    .outcome();
 
-        assertThat(summary(outcome)).contains("lsm against map: no clear gain or cost");
-    }
-
-    @Test
-    void timeOfOneRunIsNotNamed() {
-        assertThat(summary(new ComparisonResults()
-                        .contender("map", 900)
-                        .contender("lsm", 100)
-                        .outcome()))
-                .contains("no clear gain or cost");
+            assertThat(summary(outcome)).contains("lsm against map: no clear gain or cost in the counts");
+        }
     }
 
     @Test
@@ -131,7 +124,7 @@ class SummaryTest {
     @Test
     void pagePlotsAndTabulatesTheTrends() {
         assertThat(ComparisonPage.html(GROWING))
-                .contains("files read per seek, by number of keys", "<td>2 → 8 → 28</td>", "cost: writes")
+                .contains("files read per seek, by number of keys", "<td>2 → 8 → 28</td>", "gain: scans")
                 .doesNotContain("NaN");
     }
 

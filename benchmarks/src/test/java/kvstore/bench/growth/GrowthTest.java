@@ -11,7 +11,7 @@ import kvstore.bench.store.StoreInfo;
 import org.junit.jupiter.api.Test;
 
 class GrowthTest {
-    private static final GrowthSettings SETTINGS = new GrowthSettings(100_000, 20_000, 64 << 20, 40_000, 0, 7);
+    private static final GrowthSettings SETTINGS = new GrowthSettings(20_000, 64 << 20, 40_000, 0, 7);
     private static final MachineInfo MACHINE =
             new MachineInfo("a processor", 2, 8L << 30, "Linux 6", "ext4", "a JVM", 0.1);
 
@@ -62,12 +62,22 @@ class GrowthTest {
     }
 
     @Test
+    void reportThatNamesItsSweepStillLoads() {
+        String old = Json.write(report())
+                .replace("\"step\"", "\"sweep\": \"SIZES\", \"step\"")
+                .replace("\"points\"", "\"sweeps\": [\"SIZES\"], \"points\"")
+                .replace("\"dataBytes\"", "\"mostEntries\": 172, \"dataBytes\"");
+
+        assertThat(Json.read(old, GrowthReport.class)).isEqualTo(report());
+    }
+
+    @Test
     void ofSeveralRoundsTheMedianIsShown() {
         List<GrowthPoint> points = new ArrayList<>();
         for (double rate : new double[] {30, 10, 20}) {
-            points.add(new GrowthPoint(Sweep.SIZES, 4, "lsm", Map.of("fillsync", rate), ""));
+            points.add(new GrowthPoint(4, "lsm", Map.of("fillsync", rate), ""));
         }
-        GrowthReport report = new GrowthReport("c", MACHINE, SETTINGS, List.of(), 3, List.of(), List.of(), points);
+        GrowthReport report = new GrowthReport("c", MACHINE, SETTINGS, List.of(), 3, List.of(), points);
 
         assertThat(report.median(4, "lsm", "fillsync")).hasValue(20);
         assertThat(report.median(8, "lsm", "fillsync")).isEmpty();
@@ -78,13 +88,12 @@ class GrowthTest {
                 point(10_000, "lsm", 200_000),
                 point(10_000, "rocksdb", 100_000),
                 point(20_000, "lsm", 150_000),
-                new GrowthPoint(Sweep.SIZES, 20_000, "rocksdb", Map.of(), "out of memory"));
+                new GrowthPoint(20_000, "rocksdb", Map.of(), "out of memory"));
         List<StoreInfo> stores = List.of(new StoreInfo("lsm", "", ""), new StoreInfo("rocksdb", "", ""));
-        return new GrowthReport(
-                "benchmarks/run sizes", MACHINE, SETTINGS, List.of("-Xmx4g"), 1, stores, List.of(Sweep.SIZES), points);
+        return new GrowthReport("benchmarks/run sizes", MACHINE, SETTINGS, List.of("-Xmx4g"), 1, stores, points);
     }
 
     private static GrowthPoint point(long step, String store, double rate) {
-        return new GrowthPoint(Sweep.SIZES, step, store, Map.of("fillrandom", rate, "readrandom", rate), "");
+        return new GrowthPoint(step, store, Map.of("fillrandom", rate, "readrandom", rate), "");
     }
 }

@@ -27,7 +27,7 @@ class SizesTest {
     private static final Plan PLAN = new Plan(List.of(Workload.FILLRANDOM), 3_000, 100, 1, 1 << 20, 1 << 20, 0, 7);
     private static final MachineInfo MACHINE =
             new MachineInfo("a processor", 2, 8L << 30, "Linux 6", "ext4", "a JVM", 0.1);
-    private static final GrowthSettings SETTINGS = new GrowthSettings(11_299, 5 << 18, 1 << 18, 1 << 20, 1, 7);
+    private static final GrowthSettings SETTINGS = new GrowthSettings(5 << 18, 1 << 18, 1 << 20, 1, 7);
 
     private final Keys keys = new Keys(PLAN.count(), PLAN.seed());
     private final byte[] key = new byte[Keys.BYTES];
@@ -105,25 +105,21 @@ class SizesTest {
         Measurements measured = GrowthWorker.run(Subjects.named("leveled"), PLAN, directory.resolve("run"));
 
         assertThat(measured.metrics()).containsEntry("checked", 3_000.0).containsKey("readrandom.hits");
-        for (String metric : Sweep.METRICS) {
+        for (String metric : GrowthPlot.METRICS) {
             assertThat(measured.metrics().get(metric)).as(metric).isPositive();
         }
     }
 
     @Test
     void stepsGoFromAQuarterOfTheCacheToWhatIsAsked() {
-        assertThat(Sweep.steps(SETTINGS)).containsExactly(1L << 18, 1L << 19, 1L << 20);
-        assertThat(Sweep.plan(1 << 20, SETTINGS).count()).isEqualTo((1 << 20) / 116);
+        assertThat(SETTINGS.steps()).containsExactly(1L << 18, 1L << 19, 1L << 20);
+        assertThat(SETTINGS.plan(1 << 20).count()).isEqualTo((1 << 20) / 116);
     }
 
     @Test
     void pageReportsVerifiedDataAndCachedReads() {
         GrowthPoint point = new GrowthPoint(
-                Sweep.SIZES,
-                1 << 20,
-                "leveled",
-                Map.of("readrandom", 5e5, "readrandom.hits", 0.25, "checked", 9_039.0),
-                "");
+                1 << 20, "leveled", Map.of("readrandom", 5e5, "readrandom.hits", 0.25, "checked", 9_039.0), "");
         GrowthReport report = new GrowthReport(
                 "benchmarks/run sizes",
                 MACHINE,
@@ -131,7 +127,6 @@ class SizesTest {
                 List.of("-Xmx512m"),
                 1,
                 List.of(new StoreInfo("leveled", "", "")),
-                List.of(Sweep.SIZES),
                 List.of(point));
 
         assertThat(new GrowthPages(report, GrowthNotes.parse("## sizes-readrandom\nIt bends.")).markdown())

@@ -52,14 +52,7 @@ class ReportsTest {
         Results results = results("leveled", "rocksdb-bloom");
         results.addAll(results("leveled"));
         GrowthReport sizes = new GrowthReport(
-                "",
-                MACHINE,
-                new GrowthSettings(1, 0, 1 << 20, 1 << 20, 1, 1),
-                List.of(),
-                1,
-                List.of(),
-                List.of(),
-                List.of());
+                "", MACHINE, new GrowthSettings(0, 1 << 20, 1 << 20, 1, 1), List.of(), 1, List.of(), List.of());
 
         assertThat(ResultsPage.of(results, sizes, "`benchmarks/run publish`, commit abc, 2026-01-02", "## Parts"))
                 .contains("from one run: `benchmarks/run publish`, commit abc, 2026-01-02.")

@@ -46,9 +46,4 @@ public record Verdict(String test, Outcome outcome, String text, String output, 
     public boolean isGreen() {
         return outcome == Outcome.GREEN;
     }
-
-    /** Returns the name of the test class, without the method name. */
-    public String testClass() {
-        return test.substring(0, test.indexOf('#'));
-    }
 }

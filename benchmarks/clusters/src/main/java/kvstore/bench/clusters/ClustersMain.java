@@ -46,12 +46,7 @@ public final class ClustersMain {
                 }
             }
         }
-        String page = page(metrics, rounds, seconds, machine);
-        if (arguments.length > 2) {
-            ResultsSection.write(Path.of(arguments[2]), page);
-        } else {
-            System.out.print(page);
-        }
+        ResultsSection.writeOrPrint(arguments, 2, page(metrics, rounds, seconds, machine));
     }
 
     private static String page(

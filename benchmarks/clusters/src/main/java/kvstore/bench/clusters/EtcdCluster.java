@@ -21,7 +21,9 @@ import kvstore.bench.workload.Transfers;
 import kvstore.etcd.v3.KVGrpc;
 import kvstore.etcd.v3.MaintenanceGrpc;
 import kvstore.etcd.v3.PutRequest;
+import kvstore.etcd.v3.PutResponse;
 import kvstore.etcd.v3.RangeRequest;
+import kvstore.etcd.v3.RangeResponse;
 import kvstore.etcd.v3.StatusRequest;
 import kvstore.etcd.v3.StatusResponse;
 import kvstore.net.Address;
@@ -133,8 +135,8 @@ final class EtcdCluster implements Cluster {
 
     @Override
     public CompletableFuture<?> put(byte[] key, byte[] value) {
-        Answer<Object> answer = new Answer<>();
-        KVGrpc.newStub(channels.get(leader)).put(request(key, value), cast(answer));
+        Answer<PutResponse> answer = new Answer<>();
+        KVGrpc.newStub(channels.get(leader)).put(request(key, value), answer);
         return answer.done;
     }
 
@@ -148,15 +150,10 @@ final class EtcdCluster implements Cluster {
 
     @Override
     public CompletableFuture<?> get(byte[] key) {
-        Answer<Object> answer = new Answer<>();
+        Answer<RangeResponse> answer = new Answer<>();
         KVGrpc.newStub(channels.get(leader))
-                .range(RangeRequest.newBuilder().setKey(bytes(key)).build(), cast(answer));
+                .range(RangeRequest.newBuilder().setKey(bytes(key)).build(), answer);
         return answer.done;
-    }
-
-    @SuppressWarnings("unchecked") // the observer ignores the messages
-    private static <T> StreamObserver<T> cast(Answer<Object> answer) {
-        return (StreamObserver<T>) answer;
     }
 
     @Override

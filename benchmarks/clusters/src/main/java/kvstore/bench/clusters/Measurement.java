@@ -13,13 +13,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kvstore.bench.workload.ClosedLoop;
+import kvstore.bench.workload.Threads;
 
 /** Runs one round of the benchmark on one cluster and collects the metrics in measurement order. */
 final class Measurement {
@@ -115,25 +112,13 @@ final class Measurement {
         return ClosedLoop.rate(inFlight, Duration.ofSeconds(seconds), () -> request.apply(key()));
     }
 
-    private double scansPerSecond() throws IOException, InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(SCANS_IN_FLIGHT);
-        try {
-            long started = System.nanoTime();
-            long ends = started + TimeUnit.SECONDS.toNanos(secondsEach);
-            Callable<Long> scanning = () -> scanUntil(ends);
-            long scans = 0;
-            for (Future<Long> done : threads.invokeAll(Collections.nCopies(SCANS_IN_FLIGHT, scanning))) {
-                scans += done.get();
-            }
-            return scans / ((System.nanoTime() - started) / 1e9);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof UnsupportedOperationException none) {
-                throw none;
-            }
-            throw new IOException(cluster.name() + " refused a scan", e.getCause());
-        } finally {
-            threads.shutdownNow();
-        }
+    private double scansPerSecond() throws IOException {
+        long started = System.nanoTime();
+        Callable<Long> scanning = () -> scanUntil(started + TimeUnit.SECONDS.toNanos(secondsEach));
+        long scans = Threads.together(Collections.nCopies(SCANS_IN_FLIGHT, scanning)).stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        return scans / ((System.nanoTime() - started) / 1e9);
     }
 
     private long scanUntil(long nanoTime) throws IOException {

@@ -65,12 +65,7 @@ public final class MovesMain {
                 LaunchedCluster cluster = new LaunchedCluster(directory.path().resolve("nodes"))) {
             MovesMain moves = new MovesMain(cluster);
             moves.measure();
-            String page = moves.page(machine);
-            if (arguments.length > 0) {
-                ResultsSection.write(Path.of(arguments[0]), page);
-            } else {
-                System.out.print(page);
-            }
+            ResultsSection.writeOrPrint(arguments, 0, moves.page(machine));
         }
     }
 

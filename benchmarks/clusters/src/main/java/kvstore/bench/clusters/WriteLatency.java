@@ -8,14 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.bench.report.Sample;
+import kvstore.bench.workload.Threads;
 
 /** Measures the latency of synchronous puts on a running cluster. */
 final class WriteLatency {
@@ -27,32 +23,21 @@ final class WriteLatency {
     private WriteLatency() {}
 
     /** @param maxPause each writer pauses for a random time up to this long between its puts */
-    static double medianMillis(Cluster cluster, int writers, Duration maxPause, Duration time)
-            throws IOException, InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(writers);
-        try {
-            List<Double> all = new ArrayList<>();
-            Callable<List<Double>> writer = () -> putMillis(cluster, maxPause, time);
-            for (Future<List<Double>> done : threads.invokeAll(Collections.nCopies(writers, writer))) {
-                all.addAll(resultOf(done));
-            }
-            return Sample.median(all, Double::doubleValue);
-        } finally {
-            threads.shutdownNow();
-        }
+    static double medianMillis(Cluster cluster, int writers, Duration maxPause, Duration time) throws IOException {
+        Callable<List<Double>> writer = () -> putMillis(cluster, maxPause, time);
+        List<List<Double>> all = Threads.together(Collections.nCopies(writers, writer));
+        return Sample.median(all.stream().flatMap(List::stream).toList(), Double::doubleValue);
     }
 
     /** Kills the leader while one thread writes continuously, and returns the duration of the longest put. */
-    static double failoverMillis(Cluster cluster) throws IOException, InterruptedException {
-        ExecutorService thread = Executors.newSingleThreadExecutor();
-        try {
-            Future<List<Double>> writer = thread.submit(() -> putMillis(cluster, Duration.ZERO, FAILOVER_RUN));
-            TimeUnit.NANOSECONDS.sleep(BEFORE_KILL.toNanos());
+    static double failoverMillis(Cluster cluster) throws IOException {
+        Callable<Double> writer = () -> Collections.max(putMillis(cluster, Duration.ZERO, FAILOVER_RUN));
+        Callable<Double> killer = () -> {
+            Thread.sleep(BEFORE_KILL);
             cluster.killLeader();
-            return Collections.max(resultOf(writer));
-        } finally {
-            thread.shutdownNow();
-        }
+            return 0.0;
+        };
+        return Threads.together(List.of(writer, killer)).getFirst();
     }
 
     private static List<Double> putMillis(Cluster cluster, Duration maxPause, Duration time) throws IOException {
@@ -68,13 +53,5 @@ final class WriteLatency {
             millis.add((System.nanoTime() - start) / 1e6);
         }
         return millis;
-    }
-
-    private static List<Double> resultOf(Future<List<Double>> writer) throws IOException, InterruptedException {
-        try {
-            return writer.get();
-        } catch (ExecutionException e) {
-            throw new IOException("a put failed", e.getCause());
-        }
     }
 }

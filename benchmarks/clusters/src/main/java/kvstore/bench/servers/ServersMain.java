@@ -60,12 +60,8 @@ public final class ServersMain {
         if (arguments.length > 2) {
             ExternalCpuLoad.requireNone();
         }
-        String page = new ServersMain(Path.of(System.getProperty("kvstore.home")), rounds, seconds).measure();
-        if (arguments.length > 2) {
-            ResultsSection.write(Path.of(arguments[2]), page);
-        } else {
-            System.out.print(page);
-        }
+        ResultsSection.writeOrPrint(
+                arguments, 2, new ServersMain(Path.of(System.getProperty("kvstore.home")), rounds, seconds).measure());
     }
 
     private String measure() throws IOException, InterruptedException {

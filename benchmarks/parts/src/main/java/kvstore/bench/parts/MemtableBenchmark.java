@@ -1,18 +1,11 @@
 package kvstore.bench.parts;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import kvstore.KeyRange;
 import kvstore.memtable.Memtable;
 import kvstore.sorted.EntryCursor;
@@ -25,14 +18,10 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.TearDown;
-import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
  * Compares the memtable's skip list with the JDK's, using the same keys. One fill or scan operation covers all entries.
- * With two threads, each fills half of the same list, and each gets or scans independently. The "Rows" benchmarks
- * insert two interleaved ascending sequences, like time series from two sensors.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -41,9 +30,7 @@ public class MemtableBenchmark {
     @Param({"10000", "500000"})
     public int entries;
 
-    private final ExecutorService other = Executors.newSingleThreadExecutor();
     private byte[][] keys = {};
-    private byte[][] rows = {};
     private final byte[] value = new byte[100];
     private Memtable memtable = new Memtable();
     private ConcurrentSkipListMap<byte[], byte[]> jdkMap = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
@@ -51,92 +38,31 @@ public class MemtableBenchmark {
     @Setup
     public void fillBoth() {
         keys = RandomKeys.shuffled(entries);
-        rows = IntStream.range(0, entries)
-                .mapToObj(i ->
-                        String.format(Locale.ROOT, "sensor%d:%08d", i % 2, i).getBytes(US_ASCII))
-                .toArray(byte[][]::new);
         memtable = memtableFill();
         jdkMap = jdkFill();
-    }
-
-    @TearDown
-    public void end() {
-        other.shutdown();
     }
 
     @Benchmark
     public Memtable memtableFill() {
         Memtable fresh = new Memtable();
-        fill(fresh, keys, 0, keys.length);
-        return fresh;
-    }
-
-    @Benchmark
-    public Memtable memtableRowsFill() {
-        Memtable fresh = new Memtable();
-        fill(fresh, rows, 0, rows.length);
-        return fresh;
-    }
-
-    @Benchmark
-    public Memtable memtableFillBy2() throws Exception {
-        Memtable fresh = new Memtable();
-        Future<?> half = other.submit(() -> fill(fresh, keys, keys.length / 2, keys.length));
-        fill(fresh, keys, 0, keys.length / 2);
-        half.get();
-        return fresh;
-    }
-
-    private void fill(Memtable fresh, byte[][] from, int start, int end) {
-        for (int i = start; i < end; i++) {
-            fresh.put(i + 1L, from[i], 0, from[i].length, value, 0, value.length);
+        for (int i = 0; i < keys.length; i++) {
+            fresh.put(i + 1L, keys[i], 0, keys[i].length, value, 0, value.length);
         }
+        return fresh;
     }
 
     @Benchmark
     public ConcurrentSkipListMap<byte[], byte[]> jdkFill() {
         ConcurrentSkipListMap<byte[], byte[]> fresh = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
-        fill(fresh, keys, 0, keys.length);
-        return fresh;
-    }
-
-    @Benchmark
-    public ConcurrentSkipListMap<byte[], byte[]> jdkRowsFill() {
-        ConcurrentSkipListMap<byte[], byte[]> fresh = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
-        fill(fresh, rows, 0, rows.length);
-        return fresh;
-    }
-
-    @Benchmark
-    public ConcurrentSkipListMap<byte[], byte[]> jdkFillBy2() throws Exception {
-        ConcurrentSkipListMap<byte[], byte[]> fresh = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
-        Future<?> half = other.submit(() -> fill(fresh, keys, keys.length / 2, keys.length));
-        fill(fresh, keys, 0, keys.length / 2);
-        half.get();
-        return fresh;
-    }
-
-    private void fill(ConcurrentSkipListMap<byte[], byte[]> fresh, byte[][] from, int start, int end) {
-        for (int i = start; i < end; i++) {
-            fresh.put(from[i].clone(), value.clone());
+        for (byte[] key : keys) {
+            fresh.put(key.clone(), value.clone());
         }
+        return fresh;
     }
 
     @Benchmark
     public byte @Nullable [] memtableGet() {
         return memtable.get(keys[ThreadLocalRandom.current().nextInt(entries)], Long.MAX_VALUE);
-    }
-
-    @Benchmark
-    @Threads(2)
-    public byte @Nullable [] memtableGetBy2() {
-        return memtableGet();
-    }
-
-    @Benchmark
-    @Threads(2)
-    public byte[] jdkGetBy2() {
-        return jdkGet();
     }
 
     @Benchmark
@@ -160,17 +86,5 @@ public class MemtableBenchmark {
         for (Map.Entry<byte[], byte[]> entry : jdkMap.entrySet()) {
             blackhole.consume(entry.getValue()[0]);
         }
-    }
-
-    @Benchmark
-    @Threads(2)
-    public void memtableScanBy2(Blackhole blackhole) throws Exception {
-        memtableScan(blackhole);
-    }
-
-    @Benchmark
-    @Threads(2)
-    public void jdkScanBy2(Blackhole blackhole) {
-        jdkScan(blackhole);
     }
 }

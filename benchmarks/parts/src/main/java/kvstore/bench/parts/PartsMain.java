@@ -43,9 +43,8 @@ import picocli.CommandLine.Spec;
 public final class PartsMain implements Callable<Integer> {
     private static final String RESULTS_FILE = "parts.json";
 
-    /** Patterns of the published benchmarks. They omit, among others, tracing overhead and the two-thread variants. */
-    private static final List<String> PUBLISHED =
-            List.of("Log", "Commit", "Codec", "TableBenchmark", "(memtable|jdk)(Fill|Get|Scan)$");
+    /** Patterns of the published benchmarks. They omit, among others, tracing overhead. */
+    private static final List<String> PUBLISHED = List.of("Log", "Commit", "Codec", "TableBenchmark", "Memtable");
 
     private static final long PUBLISHED_MILLIS = 200;
 
@@ -174,7 +173,7 @@ public final class PartsMain implements Callable<Integer> {
         return new ComponentResult(
                 engine == null ? part : part + ", " + engine,
                 entries == null ? 0 : Long.parseLong(entries),
-                primary.getLabel().endsWith("By2") ? 2 : params.getThreads(),
+                params.getThreads(),
                 primary.getScore() / divisor,
                 primary.getScoreError() / divisor,
                 divisor == 1 ? primary.getScoreUnit() : "ns/entry",

@@ -26,7 +26,9 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
             retained(page);
             page.append('\n');
         }
-        table(page);
+        page.append("## Figures\n\n");
+        rows(page, figures);
+        page.append('\n');
         if (!notes.isBlank()) {
             page.append("## Notes\n\n").append(notes.strip()).append('\n');
         }
@@ -61,12 +63,6 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
                     bytes.ratio(),
                     bytes.ratioBesidePayload()));
         }
-    }
-
-    private void table(StringBuilder page) {
-        page.append("## Figures\n\n");
-        rows(page, figures);
-        page.append('\n');
     }
 
     private static void rows(StringBuilder page, List<ComponentResult> results) {
