@@ -12,6 +12,8 @@ import kvstore.bench.compare.TrendMetric.Count;
  */
 record Cause(String className, String page) {
     private static final Cause COMPRESSION = new Cause("BlockCodec", "week3/02");
+    private static final Cause FILTER = new Cause("BloomFilter", "week3/tuned-01");
+    private static final Cause TIERS = new Cause("TieredPicker", "week3/tuned-05");
     private static final Cause CACHE = new Cause("BlockCache", "week3/03");
     private static final Cause FSYNC_BUDGET = new Cause("GroupCommit", "week1/fsync-budget");
 
@@ -19,9 +21,6 @@ record Cause(String className, String page) {
     static Cause of(Baselines.Pair pair, Topic topic, TrendMetric metric, boolean gain) {
         Entrant own = pair.contender();
         Entrant base = pair.baseline();
-        if (own.remote() || base.remote()) {
-            return new Cause("KvClient", "week4/tuned-02");
-        }
         if (own.engine().equals(base.engine()) && own.isLearners() == base.isLearners()) {
             return ofSetting(own, base);
         }
@@ -29,25 +28,32 @@ record Cause(String className, String page) {
         if (sharesFsyncs && !own.isOwnDesign()) {
             return own.isSimple() ? FSYNC_BUDGET : new Cause("Committer", "week1/04");
         }
-        boolean compresses =
-                own.engine().equals("leveled") && !own.compression().equals("none");
-        if (compresses && gain && base.week() == 3 && (topic == Topic.SPACE || metric == Count.WRITTEN)) {
-            return COMPRESSION;
+        if (own.engine().equals("leveled")) {
+            boolean tiered = own.compaction().equals("tiered");
+            boolean shrinks = topic == Topic.SPACE || (metric == Count.WRITTEN && !tiered);
+            if (shrinks && gain && base.week() == 3 && !own.compression().equals("none")) {
+                return COMPRESSION;
+            } else if (topic == Topic.GETS && !gain && metric != Count.SEARCHED && own.filterBitsPerKey() == 0) {
+                return FILTER;
+            } else if (tiered && topic != Topic.MEMORY && topic != Topic.RECOVERY) {
+                return TIERS;
+            }
         }
         return of(own.engine(), topic);
     }
 
     private static Cause ofSetting(Entrant own, Entrant base) {
         if (own.filterBitsPerKey() != base.filterBitsPerKey()) {
-            return new Cause("BloomFilter", "week3/tuned-01");
+            return FILTER;
         } else if (!own.compression().equals(base.compression())) {
             return COMPRESSION;
         } else if (!own.compaction().equals(base.compaction())) {
-            return new Cause("TieredPicker", "week3/tuned-05");
+            return TIERS;
         } else if (own.cacheBytes() != base.cacheBytes()) {
             return CACHE;
         }
-        return of(own.engine(), Topic.RECOVERY); // the size of the memtable decides when the log is emptied
+        // The size of the memtable decides when the log is emptied.
+        return own.isSimple() ? of(own.engine(), Topic.RECOVERY) : of(own.week() == 1 ? "map" : "lsm", Topic.WRITES);
     }
 
     static Cause of(String engine, Topic topic) {

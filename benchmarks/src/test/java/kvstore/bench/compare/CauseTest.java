@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kvstore.bench.compare.ComparisonResult.Entrant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,32 @@ class CauseTest {
             assertThat(Files.readString(pages.iterator().next()).contains(cause.className()))
                     .isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "simple-leveled, 0, leveled, 1, GETS, FILES_PER_GET, false, BloomFilter",
+        "simple-leveled, 10, leveled, 1, GETS, FILES_PER_GET, false, Levels",
+        "simple-leveled, 10, leveled, 1, WRITES, WRITTEN, true, BlockCodec",
+        "simple-leveled, 10, tiered, 1, WRITES, WRITTEN, true, TieredPicker",
+        "lsm, 10, tiered, 1, WRITES, WRITTEN, false, TieredPicker",
+        "leveled, 10, leveled, 2, WRITES, WRITTEN, true, Flusher"
+    })
+    void causeFollowsTheSettingsOfLeveled(
+            String baseline,
+            int filterBits,
+            String compaction,
+            long memtableBytes,
+            TradeOff.Topic topic,
+            TrendMetric.Count count,
+            boolean gain,
+            String className) {
+        int week = baseline.equals("lsm") ? 2 : 3;
+        var pair = new Baselines.Pair(
+                new Entrant("own", "leveled", 3, false, "os", memtableBytes, 1, compaction, "lz4", filterBits),
+                new Entrant("base", baseline, week, false, "os", 1, 1, "leveled", "lz4", 10));
+
+        assertThat(Cause.of(pair, topic, count, gain).className()).isEqualTo(className);
     }
 
     @ParameterizedTest

@@ -50,7 +50,7 @@ class SummaryTest {
 
     @Test
     void smallDifferenceInACountIsNotNamed() {
-        assertThat(summary(withTables(5))).doesNotContain("gain ");
+        assertThat(summary(withTables(5))).contains("leveled against lsm: no clear gain or cost");
     }
 
     @Test
