@@ -189,7 +189,7 @@ final class Backend implements Replica, Closeable {
             }
         };
         CompletableFuture<Void> readable = awaitReadable(linearizable);
-        return budget instanceof CallMemory.Reservation memory
+        return budget instanceof ResponseMemory memory
                 ? readable.thenComposeAsync(ready -> memory.runOrQueue(task, bulk), threads)
                 : readable.thenApplyAsync(ready -> task.get(), threads);
     }

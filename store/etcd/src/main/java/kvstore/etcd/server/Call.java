@@ -17,7 +17,7 @@ import kvstore.etcd.watch.Responder;
 import kvstore.net.Caller;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.GrpcHttpPort;
-import kvstore.net.link.LimitLog;
+import kvstore.net.link.Leases;
 import kvstore.net.link.Listeners;
 import kvstore.net.link.ReadThrottle;
 import kvstore.net.link.StreamMonitor;
@@ -29,17 +29,19 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> As for {@link Responder}; {@link #permissions} and {@link #ended} are thread-safe too.
  */
 final class Call<R extends Message> implements Responder<R> {
-    /** Lets the network thread poll its sockets first, so that a pause of this node is not taken for a stalled client. */
-    private static final int RECHECK_STALL_MILLIS = 100;
+    /** How often a stall is excused because this node had stopped reading, and so had missed any window updates. */
+    private static final int MAX_EXCUSED_STALLS = 5;
 
     private final ServerCall<?, R> transport;
     private final Dispatcher dispatcher;
     private final Channel connection;
     private final Caller caller;
-    private final CallMemory.Reservation memory;
+    private final ResponseMemory memory;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
     private boolean hasSentHeaders;
+    private boolean hasResponded;
+    private int excusedStalls;
     private Status status = Status.CANCELLED;
 
     /** Receives the events of a call, on its thread. An exception fails the call. */
@@ -56,12 +58,12 @@ final class Call<R extends Message> implements Responder<R> {
         default void onTick() {}
     }
 
-    Call(ServerCall<?, R> transport, Dispatcher dispatcher, Caller caller, CallMemory memory) {
+    Call(ServerCall<?, R> transport, Dispatcher dispatcher, Caller caller, Leases leases) {
         this.transport = transport;
         this.dispatcher = dispatcher;
         this.connection = connectionOf(transport);
         this.caller = caller;
-        this.memory = memory.open(this::onStalled);
+        this.memory = new ResponseMemory(leases, this::onStalled, dispatcher.log());
         if (transport instanceof HttpCall<?, ?> http) {
             http.track(this.memory::recordProgress);
         } else {
@@ -70,23 +72,18 @@ final class Call<R extends Message> implements Responder<R> {
     }
 
     private void onStalled() {
-        var _ = connection.eventLoop().schedule(this::disconnectIfStalled, RECHECK_STALL_MILLIS, TimeUnit.MILLISECONDS);
+        networkThread().execute(this::disconnectIfStalled);
     }
 
     private void disconnectIfStalled() {
-        boolean awaitsServer = transport.isReady() || (transport instanceof HttpCall<?, ?> http && http.isPrinting());
-        if (awaitsServer || ReadThrottle.of(connection).isPaused()) { // a pause also delays window updates
+        if (transport.isReady() || (transport instanceof HttpCall<?, ?> http && http.isPrinting())) {
+            memory.recordProgress(); // the call waits for this node
+        } else if (ReadThrottle.of(connection).isPaused() && excusedStalls++ < MAX_EXCUSED_STALLS) {
             memory.recordProgress();
-        } else if (memory.isStalled()) {
-            disconnectStalled(connection, dispatcher.log());
+            CallLimits.startWaitingWrites(connection);
+        } else {
+            Listeners.abort(connection);
         }
-    }
-
-    static void disconnectStalled(Channel connection, LimitLog log) {
-        log.warn(
-                "a stalled etcd client was disconnected, because others need its memory: client={}",
-                connection.remoteAddress());
-        Listeners.abort(connection);
     }
 
     static Channel connectionOf(ServerCall<?, ?> transport) {
@@ -104,6 +101,11 @@ final class Call<R extends Message> implements Responder<R> {
 
     Channel connection() {
         return connection;
+    }
+
+    /** Returns whether the transport charges the request itself, from its first byte. */
+    boolean isRequestCharged() {
+        return transport instanceof HttpCall<?, ?>;
     }
 
     Caller caller() {
@@ -194,6 +196,7 @@ final class Call<R extends Message> implements Responder<R> {
     public void send(R response) {
         sendHeaders();
         transport.sendMessage(response);
+        hasResponded = true;
         memory.awaitClient();
     }
 
@@ -218,7 +221,7 @@ final class Call<R extends Message> implements Responder<R> {
         this.status = status;
         transport.close(status, new Metadata());
         ended.complete(null);
-        if (!memory.awaitsClient()) {
+        if (!hasResponded) {
             memory.close(); // a failed read must not keep its memory until the client reads the error
         }
     }
@@ -230,7 +233,7 @@ final class Call<R extends Message> implements Responder<R> {
     }
 
     @Override
-    public CallMemory.Reservation budget() {
+    public ResponseMemory budget() {
         return memory;
     }
 
@@ -241,6 +244,13 @@ final class Call<R extends Message> implements Responder<R> {
 
     @Override
     public void releaseMemory() {
+        hasResponded = false;
+        excusedStalls = 0;
         memory.release();
+    }
+
+    @Override
+    public void awaitMemory(Runnable task) {
+        memory.awaitRetry(() -> execute(task));
     }
 }

@@ -3,24 +3,41 @@ package kvstore.etcd.server;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.RequestValidator;
 import kvstore.etcd.v3.AuthenticateRequest;
+import kvstore.etcd.v3.CampaignRequest;
 import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.ElectionGrpc;
+import kvstore.etcd.v3.LeaseTimeToLiveRequest;
 import kvstore.etcd.v3.LockGrpc;
+import kvstore.etcd.v3.LockRequest;
 import kvstore.etcd.v3.MemberListRequest;
+import kvstore.etcd.v3.ProclaimRequest;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.net.link.CallQuota;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.Lease;
+import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
+import kvstore.net.link.Listeners;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.ReadThrottle;
 import kvstore.net.link.StreamMonitor;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Per-connection admission control, which keeps one client from using the {@link CallMemory} of all. A burst of short
- * calls is throttled. A long-lived call beyond the quota is rejected instead, because it could wait forever.
+ * Admission control for calls and their requests. A request is charged to the input pool of the {@link MemoryBudget}, and
+ * its connection is throttled while it has too many. A long-lived call beyond the quota is rejected instead, because it
+ * could wait forever.
+ *
+ * <p>While the input pool is full, large writes run one at a time. A write ends without its client's help, so it always
+ * passes the turn on. A gRPC read never takes the turn, because it may wait for responses to be read.
  *
  * <p><b>Threads.</b> A call is admitted on its own thread.
  */
@@ -28,10 +45,17 @@ final class CallLimits {
     /** The approximate heap size of a request in flight, apart from its contents. */
     private static final int REQUEST_BYTES = 2 << 10;
 
+    /** The advance for the response of a write. It is too large for the reserve of small requests. */
+    private static final int WRITE_RESPONSE_BYTES = 256 << 10;
+
+    private static final AttributeKey<Set<Write>> WAITING = AttributeKey.valueOf("kvstore.etcd.waiting-writes");
+
+    private final Leases leases;
     private final CallQuota longLived;
     private final LimitLog log;
 
-    CallLimits(long longLivedBytes, LimitLog log) {
+    CallLimits(Leases leases, long longLivedBytes, LimitLog log) {
+        this.leases = leases;
         this.longLived = new CallQuota(longLivedBytes);
         this.log = log;
     }
@@ -46,6 +70,11 @@ final class CallLimits {
         if (method.getType().serverSendsOneMessage() && !awaitsOtherClients(method)) {
             return;
         }
+        acquireQuota(call);
+        StreamMonitor.exemptFromLimit(call.connection(), longLived.callsOf(call.connection()));
+    }
+
+    private void acquireQuota(Call<?> call) {
         Channel connection = call.connection();
         if (!longLived.tryAcquire(connection)) {
             log.warn(
@@ -55,26 +84,118 @@ final class CallLimits {
             throw EtcdError.TOO_MANY_REQUESTS.exception();
         }
         Callbacks.whenDone(call.ended(), (none, failure) -> longLived.release(connection));
-        StreamMonitor.exemptFromLimit(connection, longLived.callsOf(connection));
     }
 
-    /** Accounts for the request of a unary call until that ends, or throws. */
-    void admitRequest(Message request, Call<?> call) {
+    /** Accounts for the request of a unary call until that ends, and serves it now or later, on the call's thread. */
+    void admitRequest(Message request, Call<?> call, Runnable serve) {
         long bytes = REQUEST_BYTES + 2L * request.getSerializedSize(); // a copy is in the log entry
-        call.budget().hold(bytes);
-        if (isThrottled(request)) {
+        if (request instanceof LockRequest || request instanceof CampaignRequest) {
+            for (long extra = bytes / CallQuota.CALL_BYTES; extra > 0; extra--) {
+                acquireQuota(call); // in the budget, a request that waits for a lock could block others forever
+            }
+            serve.run();
+            return;
+        }
+        boolean isLarge = bytes >= Lease.GRANULE_BYTES;
+        Lease input = isLarge && !call.isRequestCharged() ? charge(call, bytes) : null;
+        boolean isWrite = isWrite(request);
+        boolean awaitsResponseMemory = leases.budget().isFull() && mayReturnValues(request);
+        // Small requests that wait for work memory are not throttled: their own client's window updates may free it.
+        if (isLarge || (isWrite && !awaitsResponseMemory) || needsNoLogin(request)) {
             ReadThrottle throttle = ReadThrottle.of(call.connection());
             throttle.add(bytes);
             Callbacks.whenDone(call.ended(), (none, failure) -> throttle.add(-bytes));
         }
+        if (awaitsResponseMemory) {
+            Write write = new Write(call, input, serve, isLarge);
+            call.budget().await(WRITE_RESPONSE_BYTES, () -> call.execute(write::awaitTurn));
+        } else if (isWrite && input != null) {
+            new Write(call, input, serve, true).awaitTurn();
+        } else {
+            serve.run();
+        }
     }
 
-    /** Excludes reads, which may wait for memory that only their own client's window updates can free. */
-    private static boolean isThrottled(Message request) {
+    private Lease charge(Call<?> call, long bytes) {
+        Lease input = leases.forInput(() -> call.execute(() -> Listeners.abort(call.connection())));
+        input.hold(bytes);
+        Callbacks.whenDone(call.ended(), (none, failure) -> input.close());
+        return input;
+    }
+
+    /**
+     * Breaks a cycle: a connection is throttled for its waiting writes, which wait for the memory of its responses, whose
+     * window updates are not read. The throttle bounds these writes.
+     */
+    static void startWaitingWrites(Channel connection) {
+        for (Write write : List.copyOf(waitingOn(connection))) {
+            write.call.releaseMemory();
+            write.call.run(write::start);
+        }
+    }
+
+    private static Set<Write> waitingOn(Channel connection) {
+        if (connection.attr(WAITING).get() == null) {
+            connection.attr(WAITING).set(new LinkedHashSet<>());
+        }
+        return connection.attr(WAITING).get();
+    }
+
+    /** A write that may have to wait before it is proposed. */
+    private static final class Write {
+        private final Call<?> call;
+        private final @Nullable Lease input;
+        private final Runnable serve;
+        private boolean hasStarted;
+
+        Write(Call<?> call, @Nullable Lease input, Runnable serve, boolean isThrottled) {
+            this.call = call;
+            this.input = input;
+            this.serve = serve;
+            if (isThrottled) {
+                waitingOn(call.connection()).add(this);
+                Callbacks.whenDone(
+                        call.ended(),
+                        (none, failure) -> waitingOn(call.connection()).remove(this));
+            }
+        }
+
+        void awaitTurn() {
+            if (hasStarted || input == null || input.mayReceive(() -> call.execute(this::start))) {
+                start();
+            } else {
+                call.releaseMemory(); // work memory must not wait for input memory
+            }
+        }
+
+        void start() {
+            if (!hasStarted) {
+                hasStarted = true;
+                waitingOn(call.connection()).remove(this);
+                serve.run();
+            }
+        }
+    }
+
+    private static boolean isWrite(Message request) {
         return request instanceof PutRequest
                 || request instanceof DeleteRangeRequest
                 || (request instanceof TxnRequest txn && RequestValidator.mayWrite(txn))
-                || request instanceof AuthenticateRequest
-                || request instanceof MemberListRequest;
+                || request instanceof ProclaimRequest;
+    }
+
+    /** Such a response comes from the log, so it can be neither sized beforehand nor dropped and read again. */
+    private static boolean mayReturnValues(Message request) {
+        return switch (request) {
+            case PutRequest put -> put.getPrevKv();
+            case DeleteRangeRequest delete -> delete.getPrevKv();
+            case TxnRequest txn -> RequestValidator.mayWrite(txn);
+            case LeaseTimeToLiveRequest lease -> lease.getKeys();
+            default -> false;
+        };
+    }
+
+    private static boolean needsNoLogin(Message request) {
+        return request instanceof AuthenticateRequest || request instanceof MemberListRequest;
     }
 }

@@ -28,6 +28,7 @@ import kvstore.net.Caller;
 import kvstore.net.Durations;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.production.metrics.RequestMetrics;
@@ -53,7 +54,7 @@ final class Dispatcher extends HandlerRegistry {
     private final CallMetrics calls = new CallMetrics();
     private final Access access;
     private final Identity identity;
-    private final CallMemory memory;
+    private final Leases leases;
     private final CallLimits limits;
     private final LimitLog log;
     private final Executor printers;
@@ -72,7 +73,7 @@ final class Dispatcher extends HandlerRegistry {
     Dispatcher(
             Supervision supervision,
             Identity identity,
-            CallMemory memory,
+            Leases leases,
             CallLimits limits,
             LimitLog log,
             Executor printers,
@@ -80,7 +81,7 @@ final class Dispatcher extends HandlerRegistry {
             BooleanSupplier isInContact) {
         this.access = new Access(supervision);
         this.identity = identity;
-        this.memory = memory;
+        this.leases = leases;
         this.limits = limits;
         this.log = log;
         this.printers = printers;
@@ -139,7 +140,10 @@ final class Dispatcher extends HandlerRegistry {
         public void onRequest(Q request) {
             hasRequest = true;
             long begun = System.nanoTime();
-            limits.admitRequest(request, call);
+            limits.admitRequest(request, call, () -> serve(request, begun));
+        }
+
+        private void serve(Q request, long begun) {
             call.when(service.call(request, call), response -> {
                 call.holdAtLeast(response.getSerializedSize());
                 call.respond(response);
@@ -201,7 +205,7 @@ final class Dispatcher extends HandlerRegistry {
         if (requiresLeader && !hasLeaderFor(type)) {
             throw EtcdError.NO_LEADER.exception();
         }
-        Call<R> call = new Call<>(transport, this, caller, memory);
+        Call<R> call = new Call<>(transport, this, caller, leases);
         limits.admitCall(transport.getMethodDescriptor(), call);
         Call.Handler<Q> handler = service.apply(call);
         if (!type.serverSendsOneMessage()) {

@@ -7,8 +7,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
 import kvstore.cluster.peers.Housekeeping;
@@ -47,8 +45,6 @@ public final class EtcdServer implements Closeable {
     /** As in etcd, a request slightly over the limit is read, so that it gets etcd's error instead of gRPC's. */
     private static final int MAX_MESSAGE_BYTES = RequestLimits.HIGHEST.bytes() + (512 << 10);
 
-    private static final int RECLAIM_MILLIS = 250;
-
     private final NodeControl node;
     private final Backend backend;
     private final Dispatcher dispatcher;
@@ -56,10 +52,8 @@ public final class EtcdServer implements Closeable {
     private final GrpcHttpPort port;
     private final String url;
     private final ExecutorService watching = Executors.newSingleThreadExecutor(Workers.named("kv-etcd-watch"));
-    private final ScheduledExecutorService reclaiming =
-            Executors.newSingleThreadScheduledExecutor(Workers.named("kv-etcd-memory"));
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
-    private final Leases leases = new Leases(MemoryBudget.OF_PROCESS);
+    private final Leases leases;
     private final HistoryRetention retention = new HistoryRetention();
 
     EtcdServer(
@@ -68,20 +62,20 @@ public final class EtcdServer implements Closeable {
             int portNumber,
             Encryption encryption,
             long heapBytes,
+            MemoryBudget budget,
             LimitLog log)
             throws IOException {
         this.node = clusterNode.control();
         ExtensionHost host = node.extension();
         Identity identity = new Identity(clusterNode.status(), host::term);
-        CallMemory memory =
-                new CallMemory(Math.min(heapBytes / 4, leases.budget().limit()), leases, System::nanoTime, log);
+        this.leases = new Leases(budget);
         this.backend = new Backend(host, node::knowsSettings);
         WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8, log);
         this.dispatcher = new Dispatcher(
                 supervision,
                 identity,
-                memory,
-                new CallLimits(heapBytes / 4, log),
+                leases,
+                new CallLimits(leases, heapBytes / 4, log),
                 log,
                 backend.bulk(),
                 () -> host.leader().isPresent(),
@@ -107,7 +101,7 @@ public final class EtcdServer implements Closeable {
                         dispatcher,
                         MAX_MESSAGE_BYTES,
                         Dispatcher.OPEN_METHODS,
-                        connection -> JsonGateway.serve(connection, dispatcher, memory, health, metrics)),
+                        connection -> JsonGateway.serve(connection, dispatcher, leases, health, metrics)),
                 heapBytes,
                 log);
         this.url = (encryption.certificates().isPresent() ? "https://" : "http://")
@@ -117,7 +111,6 @@ public final class EtcdServer implements Closeable {
         housekeeping.repeat("cannot count leader changes", metrics::countLeaderChanges);
         housekeeping.repeat("cannot query the etcd URLs of the other nodes", urls::discover);
         housekeeping.repeat("cannot compact the history of the etcd API", this::compactOldHistory);
-        var _ = reclaiming.scheduleWithFixedDelay(memory::reclaim, 0, RECLAIM_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -134,7 +127,13 @@ public final class EtcdServer implements Closeable {
     public static EtcdServer start(ClusterNode node, Supervision supervision, int port, Encryption encryption)
             throws IOException {
         return new EtcdServer(
-                node, supervision, port, encryption, Runtime.getRuntime().maxMemory(), new LimitLog(LOG::warn));
+                node,
+                supervision,
+                port,
+                encryption,
+                Runtime.getRuntime().maxMemory(),
+                MemoryBudget.OF_PROCESS,
+                new LimitLog(LOG::warn));
     }
 
     /** Returns the URL for clients, such as {@code http://127.0.0.1:2379}. */
@@ -174,7 +173,6 @@ public final class EtcdServer implements Closeable {
     @Override
     public synchronized void close() {
         housekeeping.close();
-        Workers.close(reclaiming);
         dispatcher.endStreams();
         port.close();
         snapshots.close();

@@ -116,6 +116,9 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
     private void deliver() {
         while (!isClosed && requested > 0 && hasRequest()) {
             requested--;
+            if (isStream() || CallLimits.awaitsOtherClients(method)) {
+                body.charge(); // such a call could keep the turn of the input pool forever
+            }
             listener.onMessage(requests.remove());
         }
         if (!isClosed && !isHalfClosed && requests.isEmpty() && body.isExhausted()) {
@@ -164,6 +167,7 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
         if (!isClosed) {
             isClosed = true;
             pendingStatus = status;
+            body.discard();
             writeSome();
         }
     }

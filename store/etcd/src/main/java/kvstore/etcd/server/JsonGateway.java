@@ -35,6 +35,7 @@ import kvstore.etcd.v3.LockGrpc;
 import kvstore.etcd.v3.MaintenanceGrpc;
 import kvstore.etcd.v3.WatchGrpc;
 import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.Leases;
 import kvstore.net.link.PageServer.Page;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,22 +89,20 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     private final Dispatcher dispatcher;
     private final Health health;
     private final EtcdMetrics metrics;
-    private final CallMemory.Reservation bodyMemory;
+    private final BodyMemory bodyMemory;
 
     private @Nullable HttpCall<?, ?> call;
     private boolean isRenderingMetrics;
 
-    private JsonGateway(
-            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health, EtcdMetrics metrics) {
+    private JsonGateway(Channel connection, Dispatcher dispatcher, Leases leases, Health health, EtcdMetrics metrics) {
         this.connection = connection;
         this.dispatcher = dispatcher;
         this.health = health;
         this.metrics = metrics;
-        this.bodyMemory = memory.open(() -> Call.disconnectStalled(connection, dispatcher.log()));
+        this.bodyMemory = new BodyMemory(connection, leases);
     }
 
-    static void serve(
-            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health, EtcdMetrics metrics) {
+    static void serve(Channel connection, Dispatcher dispatcher, Leases leases, Health health, EtcdMetrics metrics) {
         connection
                 .pipeline()
                 .addLast(
@@ -111,7 +110,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
                         new HttpServerCodec(),
                         new KeepAlive(),
                         new HttpServerExpectContinueHandler(),
-                        new JsonGateway(connection, dispatcher, memory, health, metrics));
+                        new JsonGateway(connection, dispatcher, leases, health, metrics));
     }
 
     /** Closes an HTTP/1.0 connection after its response, which is the only way to end a stream without chunks. */
@@ -219,7 +218,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
 
     private void finished() {
         call = null;
-        bodyMemory.release();
+        bodyMemory.hold(0, false);
     }
 
     private static FullHttpResponse version() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestBody {
     private final boolean isStream;
     private final int maxBytes;
-    private final CallMemory.Reservation memory;
+    private final Memory memory;
 
     private byte[] buffer = new byte[0];
     private int start;
@@ -27,7 +27,14 @@ final class RequestBody {
     private byte openQuote;
     private boolean isEscaped;
 
-    RequestBody(boolean isStream, int maxBytes, CallMemory.Reservation memory) {
+    /** Accounts for a body. A single request stays charged after it has been removed, until the next {@link #charge}. */
+    @FunctionalInterface
+    interface Memory {
+        /** @param isIncomplete whether the client must send more before the memory can be released */
+        void hold(long totalBytes, boolean isIncomplete);
+    }
+
+    RequestBody(boolean isStream, int maxBytes, Memory memory) {
         this.isStream = isStream;
         this.maxBytes = maxBytes;
         this.memory = memory;
@@ -44,22 +51,29 @@ final class RequestBody {
         }
         bytes.readBytes(buffer, end, length);
         end += length;
-        memory.recordProgress();
         isComplete = isLast;
         skipWhitespace();
+        charge();
     }
 
     /** Moves the backlog to the start of a new buffer, which is empty or at least as large. */
     private void resize(int capacity) {
-        if (capacity == 0) {
-            memory.release();
-        } else {
-            memory.hold(capacity - buffer.length);
-            memory.awaitClient();
-        }
         buffer = Arrays.copyOfRange(buffer, start, start + capacity);
         end -= start;
         start = 0;
+    }
+
+    /** Charges exactly the buffer, and so no longer the requests that have been removed. */
+    void charge() {
+        memory.hold(buffer.length, buffer.length > 0 && (isStream || !isComplete));
+    }
+
+    /** Drops the backlog of a call that has ended. */
+    void discard() {
+        start = end;
+        scanned = 0;
+        resize(0);
+        charge();
     }
 
     /** A stream must hold no memory between its requests, or it would be taken for a stalled client. */
@@ -85,6 +99,9 @@ final class RequestBody {
         scanned = 0;
         hasDelivered = true;
         skipWhitespace();
+        if (isStream) {
+            charge();
+        }
         return text;
     }
 

@@ -29,7 +29,6 @@ final class WatchService {
     }
 
     private Call.Handler<WatchRequest> start(Call<WatchResponse> call) {
-        call.budget().markDeferrable();
         WatchStream stream = new WatchStream(hub, scan, backend, backend.scans(), call);
         Callbacks.whenDone(call.ended(), (none, failure) -> stream.close());
         return new Call.Handler<>() {

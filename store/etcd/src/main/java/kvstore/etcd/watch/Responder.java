@@ -33,6 +33,9 @@ public interface Responder<R> extends Executor {
 
     void releaseMemory();
 
+    /** Releases the memory, and runs a task once the budget has granted what it last refused. */
+    void awaitMemory(Runnable task);
+
     /** Throws an {@link EtcdException} unless the caller may read a span now. */
     void checkRead(KeySpan span);
 }

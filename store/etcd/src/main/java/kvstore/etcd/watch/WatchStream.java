@@ -186,7 +186,7 @@ public final class WatchStream {
         }
     }
 
-    /** Sends what is due. Call at the start, when the client becomes ready, and every second in case memory was short. */
+    /** Sends what is due. Call at the start, when the client becomes ready, and every second. */
     public void pump() {
         for (int steps = 0; !isClosed && !isReading && client.isReady(); steps++) {
             client.releaseMemory();
@@ -314,9 +314,13 @@ public final class WatchStream {
     private boolean failed(Watcher watcher, EtcdException failure) {
         client.releaseMemory();
         if (failure.is(EtcdError.TOO_MANY_REQUESTS)) {
-            if (unfinished == null) {
-                due.add(watcher);
-            }
+            isReading = true; // keeps pump from releasing the grant before this watch has used it
+            client.awaitMemory(() -> {
+                isReading = false;
+                if (serve(watcher)) {
+                    pump();
+                }
+            });
             return false;
         }
         // The events can never fit. A compaction revision makes the client list again, instead of retrying forever.

@@ -30,6 +30,7 @@ import kvstore.net.link.CallQuota;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.LimitLog;
 import kvstore.net.link.Listeners;
+import kvstore.net.link.MemoryBudget;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -71,7 +72,13 @@ class BusyClientsIT {
     private void serveWithHeap(long megabytes) throws Exception {
         EtcdCluster.Running node = cluster.leader();
         server = new EtcdServer(
-                node.node(), node.supervision(), 0, Encryption.NONE, megabytes << 20, new LimitLog(warnings::add));
+                node.node(),
+                node.supervision(),
+                0,
+                Encryption.NONE,
+                megabytes << 20,
+                new MemoryBudget((megabytes << 20) / 4),
+                new LimitLog(warnings::add));
         busy = EtcdClient.to(server.url());
         other = EtcdClient.to(server.url());
     }

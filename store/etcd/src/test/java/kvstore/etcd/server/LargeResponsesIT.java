@@ -25,12 +25,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
@@ -45,6 +47,7 @@ import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.HttpClients;
 import kvstore.net.link.LimitLog;
+import kvstore.net.link.MemoryBudget;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -64,6 +67,8 @@ class LargeResponsesIT {
 
     /** More than the kernel buffers for a socket. */
     private static final int LIST_BYTES = KEYS * VALUE.length();
+
+    private static final Duration BEYOND_STALL_TIMEOUT = Duration.ofSeconds(8);
 
     private static final RangeRequest LIST = get("large/list/").build();
     private static final HttpClient HTTP = HttpClients.open();
@@ -92,8 +97,10 @@ class LargeResponsesIT {
 
     LargeResponsesIT() throws Exception {
         EtcdCluster.Running node = cluster.leader();
-        server = new EtcdServer(
-                node.node(), node.supervision(), 0, Encryption.NONE, HEAP_BYTES, new LimitLog(warnings::add));
+        LimitLog log = new LimitLog(warnings::add);
+        MemoryBudget budget =
+                new MemoryBudget(HEAP_BYTES / 4, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), log);
+        server = new EtcdServer(node.node(), node.supervision(), 0, Encryption.NONE, HEAP_BYTES, budget, log);
         client = EtcdClient.to(server.url());
     }
 
@@ -237,7 +244,7 @@ class LargeResponsesIT {
         assertListIsServed();
 
         assertThatThrownBy(stalled::readThroughHeaders).isInstanceOf(EOFException.class);
-        assertThat(warnings).anyMatch(line -> line.contains("stalled etcd client was disconnected"));
+        assertThat(warnings).anyMatch(line -> line.contains("slow client was disconnected"));
     }
 
     @Test
@@ -291,7 +298,7 @@ class LargeResponsesIT {
 
         Eventually.isTrue(() -> {
             slow.openWindow(1);
-            return System.nanoTime() - begun > 2 * CallMemory.STALL_TIMEOUT.toNanos();
+            return System.nanoTime() - begun > BEYOND_STALL_TIMEOUT.toNanos();
         });
         assertThat(waiting.isDone()).isFalse();
         slow.openWindow(2 * LIST_BYTES);

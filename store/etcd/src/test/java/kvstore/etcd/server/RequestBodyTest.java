@@ -6,20 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import kvstore.net.link.Leases;
-import kvstore.net.link.LimitLog;
-import kvstore.net.link.MemoryBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestBodyTest {
     private static final int MAX_BYTES = 100;
-    private static final int MEMORY_BYTES = 1 << 20;
 
-    private final CallMemory memory = new CallMemory(
-            MEMORY_BYTES, new Leases(new MemoryBudget(MEMORY_BYTES)), () -> 0, new LimitLog(warning -> {}));
-    private final RequestBody stream = new RequestBody(true, MAX_BYTES, memory.open(() -> {}));
+    private long heldBytes;
+    private final RequestBody stream = new RequestBody(true, MAX_BYTES, (bytes, isIncomplete) -> heldBytes = bytes);
 
     private List<String> receive(String text, boolean isLast) {
         stream.append(HttpCall.bytes(text), isLast);
@@ -49,7 +44,7 @@ class RequestBodyTest {
         assertThat(receive("{}\n", false)).containsExactly("{}");
 
         assertThat(stream.awaitsClient()).isFalse();
-        memory.open(() -> {}).hold(MEMORY_BYTES);
+        assertThat(heldBytes).isZero();
     }
 
     @Test

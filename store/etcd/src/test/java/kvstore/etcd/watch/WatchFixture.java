@@ -79,6 +79,7 @@ abstract class WatchFixture {
         long memoryLimit = Long.MAX_VALUE;
         private long held;
         private boolean wantsRequest;
+        private final Queue<Runnable> awaitingMemory = new ArrayDeque<>();
         Budget budget = bytes -> {
             held += bytes;
             if (held > memoryLimit) {
@@ -106,8 +107,18 @@ abstract class WatchFixture {
 
         void resume() {
             isReading = true;
+            grantMemory();
             stream.pump();
             runTasks();
+        }
+
+        void grantMemory() {
+            runOne(awaitingMemory);
+        }
+
+        @Override
+        public void awaitMemory(Runnable task) {
+            awaitingMemory.add(task);
         }
 
         List<String> events() {

@@ -211,6 +211,7 @@ class WatchModelTest extends WatchFixture {
                         : bytes -> {
                             throw EtcdError.TOO_MANY_REQUESTS.exception();
                         };
+                connection.grantMemory();
                 connection.stream.pump();
             }
             default -> runOne(tasks);

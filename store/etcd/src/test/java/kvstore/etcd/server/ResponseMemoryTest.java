@@ -3,11 +3,11 @@ package kvstore.etcd.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,19 +22,23 @@ import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.Workers;
 import org.junit.jupiter.api.Test;
 
-/** The bound on the memory of all calls. */
-class CallMemoryTest {
+/** How reads share the memory budget. */
+class ResponseMemoryTest {
     private static final int LIMIT = 64 << 20;
+    private static final int STALL_SECONDS = 6;
 
-    private final AtomicLong nanos = new AtomicLong();
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
-    private final Leases leases = new Leases(new MemoryBudget(LIMIT, tick -> {}, new LimitLog(warning -> {})));
-    private final CallMemory memory = new CallMemory(LIMIT, leases, nanos::get, new LimitLog(warnings::add));
+    private final Queue<Runnable> ticks = new ArrayDeque<>();
+    private final LimitLog log = new LimitLog(warning -> {});
+    private final Leases leases = new Leases(new MemoryBudget(LIMIT + Lease.GRANULE_BYTES, ticks::add, log));
     private final AtomicBoolean isDisconnected = new AtomicBoolean();
-    private final CallMemory.Reservation first = memory.open(() -> isDisconnected.set(true));
-    private final CallMemory.Reservation second = memory.open(() -> {});
+    private final ResponseMemory first = new ResponseMemory(leases, () -> isDisconnected.set(true), log);
+    private final ResponseMemory second = open();
 
-    private static CompletableFuture<Long> read(CallMemory.Reservation call, long bytes) {
+    private ResponseMemory open() {
+        return new ResponseMemory(leases, () -> {}, log);
+    }
+
+    private static CompletableFuture<Long> read(ResponseMemory call, long bytes) {
         return call.runOrQueue(
                 () -> {
                     call.hold(bytes);
@@ -44,7 +48,7 @@ class CallMemoryTest {
     }
 
     private CompletableFuture<Long> read(long bytes) {
-        return read(memory.open(() -> {}), bytes);
+        return read(open(), bytes);
     }
 
     private void sendUnreadResponse(long bytes) {
@@ -52,24 +56,15 @@ class CallMemoryTest {
         first.awaitClient();
     }
 
-    private void elapse(Duration time) {
-        nanos.addAndGet(time.toNanos());
-        memory.reclaim();
+    private void elapse(int seconds) {
+        for (int i = 0; i < seconds && !ticks.isEmpty(); i++) {
+            ticks.remove().run();
+        }
     }
 
     @Test
     void responseLargerThanTheLimitIsRejectedWithAdvice() throws Exception {
         assertThatThrownBy(() -> first.hold(LIMIT + 1)).hasMessageContaining("read it in pages");
-    }
-
-    @Test
-    void largeCallIsRejectedWhileAnotherClientIsStillReading() throws Exception {
-        first.hold(LIMIT);
-        first.awaitClient();
-
-        assertThatThrownBy(() -> second.hold(LIMIT / 2)).hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
-        assertThat(warnings).singleElement().asString().contains("request was rejected");
-        assertThat(isDisconnected).isFalse();
     }
 
     @Test
@@ -82,21 +77,10 @@ class CallMemoryTest {
     }
 
     @Test
-    void clientThatStoppedReadingIsDisconnectedWhenItsMemoryIsNeeded() throws Exception {
-        first.hold(LIMIT);
-        first.awaitClient();
-        assertThatThrownBy(() -> second.hold(LIMIT)).hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
-
-        elapse(CallMemory.STALL_TIMEOUT);
-
-        assertThat(isDisconnected).isTrue();
-    }
-
-    @Test
     void stalledClientStaysWhileItsMemoryIsNotNeeded() {
         sendUnreadResponse(LIMIT);
 
-        elapse(CallMemory.STALL_TIMEOUT);
+        elapse(STALL_SECONDS);
 
         assertThat(isDisconnected).isFalse();
     }
@@ -106,7 +90,7 @@ class CallMemoryTest {
         sendUnreadResponse(LIMIT);
         CompletableFuture<Long> waiting = read(LIMIT);
 
-        elapse(CallMemory.STALL_TIMEOUT);
+        elapse(STALL_SECONDS);
         assertThat(isDisconnected).isTrue();
         assertThat(waiting).isNotDone();
         first.close();
@@ -115,17 +99,17 @@ class CallMemoryTest {
     }
 
     @Test
-    void readBehindAVerySlowClientTimesOut() {
+    void readWaitsForAClientThatIsStillReading() {
         sendUnreadResponse(LIMIT);
         CompletableFuture<Long> waiting = read(LIMIT);
 
-        for (int i = 0; i < CallMemory.QUEUE_TIMEOUT.toSeconds(); i++) {
+        for (int i = 0; i < 2 * STALL_SECONDS; i++) {
             first.recordProgress();
-            elapse(Duration.ofSeconds(1));
+            elapse(1);
         }
 
         assertThat(isDisconnected).isFalse();
-        assertThatThrownBy(() -> waiting.getNow(0L)).hasMessageContaining(EtcdError.TOO_MANY_REQUESTS.text());
+        assertThat(waiting).isNotDone();
     }
 
     @Test
@@ -137,26 +121,8 @@ class CallMemoryTest {
 
         second.close();
 
-        assertThat(earlier).isCompletedExceptionally();
+        assertThat(earlier).isNotDone();
         assertThat(later).isCompleted();
-    }
-
-    @Test
-    void getsAndWritesOfLargeValuesPassQueuedReads() {
-        sendUnreadResponse(LIMIT);
-        assertThat(read(LIMIT)).isNotDone();
-
-        second.hold(3 << 20);
-
-        assertThat(read(1 << 20)).isCompleted();
-    }
-
-    @Test
-    void queuedRequestsCannotExhaustTheMemory() {
-        sendUnreadResponse(LIMIT);
-        second.hold(LIMIT / 8 + 1);
-
-        assertThatThrownBy(() -> read(second, LIMIT / 2).getNow(0L)).hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
     }
 
     @Test
@@ -165,8 +131,7 @@ class CallMemoryTest {
         AtomicLong responseBytes = new AtomicLong();
         List<CompletableFuture<Void>> reads = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            CallMemory.Reservation call = memory.open(() -> {});
-            call.hold(1_000);
+            ResponseMemory call = open();
             long steps = 1023 - 4L * i;
             Supplier<Long> growing = () -> {
                 for (long step = 0; step < steps; step++) {
@@ -202,21 +167,26 @@ class CallMemoryTest {
     }
 
     @Test
-    void manySmallResponsesLeaveABoundedReserveForWrites() {
+    void manySmallUnreadResponsesAreBounded() {
         List<CompletableFuture<Long>> reads =
-                Stream.generate(() -> read(LIMIT / 512)).limit(1_000).toList();
-        assertThat(reads.get(999)).isNotDone();
+                Stream.generate(() -> read(4_000)).limit(10_000).toList();
 
-        first.hold(LIMIT / 4);
+        assertThat(reads.getFirst()).isCompleted();
+        assertThat(reads.getLast()).isNotDone();
+    }
 
-        assertThatThrownBy(() -> second.hold(1)).hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
+    @Test
+    void tinyResponseIsNotCounted() {
+        assertThat(read(1_000)).isCompleted();
+
+        assertThat(leases.budget().usedBytes()).isZero();
     }
 
     @Test
     void largeReadAndRequestsOfOtherProtocolsTakeTurns() {
         Lease earlier = leases.forWork();
-        earlier.hold(LIMIT);
-        CallMemory.Reservation call = memory.open(() -> {});
+        earlier.hold(LIMIT / 2);
+        ResponseMemory call = open();
         AtomicBoolean laterHasRun = new AtomicBoolean();
 
         var read = call.runOrQueue(
@@ -229,7 +199,6 @@ class CallMemoryTest {
         assertThat(read).isNotDone();
 
         earlier.close();
-        memory.reclaim();
         assertThat(read).isCompletedWithValue(true);
         assertThat(laterHasRun).isFalse();
 

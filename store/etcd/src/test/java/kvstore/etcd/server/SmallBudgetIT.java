@@ -1,0 +1,185 @@
+package kvstore.etcd.server;
+
+import static kvstore.etcd.testing.Requests.bytes;
+import static kvstore.etcd.testing.Requests.get;
+import static kvstore.etcd.testing.Requests.put;
+import static kvstore.etcd.testing.Requests.watch;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import kvstore.etcd.testing.EtcdClient;
+import kvstore.etcd.testing.EtcdCluster;
+import kvstore.etcd.testing.WatchClient;
+import kvstore.etcd.v3.PutResponse;
+import kvstore.etcd.v3.RangeResponse;
+import kvstore.net.link.Encryption;
+import kvstore.net.link.HttpClients;
+import kvstore.net.link.Lease;
+import kvstore.net.link.Leases;
+import kvstore.net.link.LimitLog;
+import kvstore.net.link.MemoryBudget;
+import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests that together exceed the memory budget wait for it, and none is refused. */
+@LongTest
+@Timeout(300)
+@SuppressWarnings("NullAway.Init")
+class SmallBudgetIT {
+    private static final int BUDGET_BYTES = 2 << 20;
+    private static final int VALUE_BYTES = 400_000;
+    private static final int CLIENTS = 24;
+    private static final HttpClient HTTP = HttpClients.open();
+
+    @TempDir
+    static Path directory;
+
+    @AutoClose
+    private static EtcdCluster cluster;
+
+    private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
+    private final Leases otherProtocol = new Leases(budget);
+    private final EtcdServer server;
+    private final EtcdClient client;
+
+    @BeforeAll
+    static void startCluster() throws Exception {
+        cluster = EtcdCluster.enabled(1, directory);
+    }
+
+    SmallBudgetIT() throws Exception {
+        EtcdCluster.Running node = cluster.leader();
+        server = new EtcdServer(
+                node.node(),
+                node.supervision(),
+                0,
+                Encryption.NONE,
+                4L * BUDGET_BYTES,
+                budget,
+                new LimitLog(warning -> {}));
+        client = EtcdClient.to(server.url());
+    }
+
+    @AfterEach
+    void allMemoryIsReleased() throws Exception {
+        try (server;
+                client) {
+            otherProtocol.close();
+            Eventually.isTrue(() -> budget.usedBytes() == 0);
+        }
+    }
+
+    private static String value(int number) {
+        return Character.toString('a' + number % 26).repeat(VALUE_BYTES);
+    }
+
+    @Test
+    void concurrentClientsWithLargeValuesAreAllServed() throws Exception {
+        List<Callable<Boolean>> clients = new ArrayList<>();
+        for (int i = 0; i < CLIENTS; i++) {
+            int number = i;
+            clients.add(() -> number % 2 == 0 ? useGrpc(number) : useGateway(number));
+        }
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<Boolean> readsOwnValue : threads.invokeAll(clients)) {
+                assertThat(readsOwnValue.get()).isTrue();
+            }
+        }
+    }
+
+    private boolean useGrpc(int number) {
+        String key = "client/" + number;
+        try (EtcdClient own = EtcdClient.to(server.url())) {
+            own.call(put(key, value(number + 1)));
+            PutResponse replaced =
+                    (PutResponse) own.call(put(key, value(number)).setPrevKv(true));
+            return replaced.getPrevKv().getValue().equals(bytes(value(number + 1)))
+                    && own.range(get(key)).getKvs(0).getValue().equals(bytes(value(number)));
+        }
+    }
+
+    private boolean useGateway(int number) throws Exception {
+        String key = "client/" + number;
+        var _ = post("put", put(key, value(number)));
+        RangeResponse.Builder response = RangeResponse.newBuilder();
+        JsonFormat.parser().merge(post("range", get(key)), response);
+        return response.getKvs(0).getValue().equals(bytes(value(number)));
+    }
+
+    private String post(String method, Message.Builder request) throws Exception {
+        HttpResponse<String> response = HTTP.send(
+                HttpRequest.newBuilder(URI.create(server.url() + "/v3/kv/" + method))
+                        .POST(HttpRequest.BodyPublishers.ofString(
+                                JsonFormat.printer().print(request)))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response::body).isEqualTo(200);
+        return response.body();
+    }
+
+    @Test
+    void readsAndWritesOnOneConnectionDoNotBlockEachOther() throws Exception {
+        client.call(put("shared", value(0)));
+        List<Future<Message>> calls = Stream.generate(() -> Stream.of(
+                        get("shared").build(),
+                        put("shared", value(0)).setPrevKv(true).build()))
+                .limit(8)
+                .flatMap(pair -> pair.<Future<Message>>map(client::start))
+                .toList();
+
+        for (Future<Message> call : calls) {
+            assertThat(call.get().getSerializedSize()).isGreaterThan(VALUE_BYTES);
+        }
+    }
+
+    @Test
+    void largeWriteWaitsForTheInputOfAnotherProtocolWhileASmallOnePasses() throws Exception {
+        Lease input = otherProtocol.forInput(() -> {});
+        input.hold(BUDGET_BYTES);
+        assertThat(input.mayReceive(() -> {})).isTrue();
+
+        try (EtcdClient writer = EtcdClient.to(server.url())) {
+            Future<Message> large = writer.start(put("waiting", value(0)).build());
+            Eventually.isTrue(() -> budget.usedBytes() > BUDGET_BYTES);
+            client.call(put("small", "1"));
+            assertThat(client.range(get("waiting")).getCount()).isZero();
+            input.close();
+
+            assertThat(large.get()).isInstanceOf(PutResponse.class);
+        }
+    }
+
+    @Test
+    void watchWaitsInTheQueueOfTheBudget() throws Exception {
+        WatchClient watches = client.watches();
+        long id = watches.create(watch("watched")).getWatchId();
+        Lease work = otherProtocol.forWork();
+        work.hold(BUDGET_BYTES);
+
+        client.call(put("watched", value(0)));
+        Eventually.isTrue(() -> budget.shortfall() > 0);
+        work.close();
+
+        assertThat(watches.await(id, 1).getFirst().getKv().getValue()).isEqualTo(bytes(value(0)));
+    }
+}
