@@ -30,7 +30,7 @@ final class RequestBody {
     /** Accounts for a body. A single request stays charged after it has been removed, until the next {@link #charge}. */
     @FunctionalInterface
     interface Memory {
-        /** @param isIncomplete whether the client must send more before the memory can be released */
+        /** Sets the size, and whether the client must send more before the memory can be released. */
         void hold(long totalBytes, boolean isIncomplete);
     }
 

@@ -8,10 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +28,11 @@ import java.util.stream.Stream;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
 import kvstore.etcd.testing.WatchClient;
+import kvstore.etcd.v3.KVGrpc;
 import kvstore.etcd.v3.PutResponse;
+import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RangeResponse;
+import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.HttpClients;
 import kvstore.net.link.Lease;
@@ -166,6 +174,45 @@ class SmallBudgetIT {
             input.close();
 
             assertThat(large.get()).isInstanceOf(PutResponse.class);
+        }
+    }
+
+    @Test
+    void writesThatThrottleTheirConnectionStartOnceOthersWaitForItsResponses() throws Exception {
+        for (int i = 0; i < 4; i++) {
+            client.call(put("list/" + i, value(i)));
+        }
+        try (EtcdClient throttled = EtcdClient.to(server.url())) {
+            ClientCall<RangeRequest, RangeResponse> unread =
+                    throttled.channel().newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
+            unread.start(new ClientCall.Listener<>() {}, new Metadata());
+            unread.sendMessage(get("list/").build());
+            unread.halfClose();
+            Eventually.isTrue(() -> budget.usedBytes() > 3 * VALUE_BYTES);
+            Lease input = otherProtocol.forInput(() -> {});
+            input.hold(BUDGET_BYTES);
+            assertThat(input.mayReceive(() -> {})).isTrue();
+            long before = budget.usedBytes();
+            Future<Message> write = throttled.start(put("cycle", value(0)).build());
+            Eventually.isTrue(() -> budget.usedBytes() > before + VALUE_BYTES);
+
+            otherProtocol.forWork().await(BUDGET_BYTES, () -> {});
+
+            assertThat(write.get()).isInstanceOf(PutResponse.class);
+        }
+    }
+
+    @Test
+    void httpClientThatStallsInItsRequestIsDisconnectedWhenOthersWait() throws Exception {
+        Address address = EtcdClient.addressOf(server.url());
+        String half = "POST /v3/kv/put HTTP/1.1\r\nContent-Length: 2000000\r\n\r\n" + "{".repeat(1_000_000);
+        try (Socket stalled = new Socket(address.host(), address.port())) {
+            stalled.getOutputStream().write(half.getBytes(StandardCharsets.US_ASCII));
+            Eventually.isTrue(() -> budget.usedBytes() > BUDGET_BYTES / 4);
+
+            assertThat(client.call(put("behind", value(0)))).isInstanceOf(PutResponse.class);
+
+            assertThat(budget.usedBytes()).isLessThan(1_000_000);
         }
     }
 
