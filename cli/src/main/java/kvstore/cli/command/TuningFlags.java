@@ -12,7 +12,6 @@ import kvstore.StoreOptions;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Suggestion;
-import kvstore.net.link.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -76,7 +75,13 @@ public final class TuningFlags {
 
     /** Limits the default sizes to at most a sixteenth and an eighth of the heap, because a server needs the rest for requests. */
     public void useServerDefaults() {
-        maxDefaultMemtableBytes = MemoryBudget.OF_PROCESS.limit() / 4;
+        maxDefaultMemtableBytes = maxServerMemtableBytes();
+    }
+
+    /** Returns a sixteenth of the heap, and less below 256 MiB, where the fixed structures take a larger part. */
+    public static long maxServerMemtableBytes() {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        return Math.min(heapBytes / 16, Math.max(2 << 20, (heapBytes - (112 << 20)) / 9));
     }
 
     /** Returns the given options with the values of the flags or their environment variables. */

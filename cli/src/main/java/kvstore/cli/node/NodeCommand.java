@@ -26,6 +26,7 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.TuningFlags;
 import kvstore.cli.command.Uses;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.server.HangupHandler;
@@ -48,7 +49,6 @@ import kvstore.net.Login;
 import kvstore.net.Protection;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
-import kvstore.net.link.MemoryBudget;
 import kvstore.production.node.Supervision;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -283,7 +283,7 @@ public final class NodeCommand extends Subcommand {
     /** Returns the store options. A node defaults to a smaller memtable and cache than a standalone store. */
     private StoreOptions options() {
         StoreOptions options = context.flags().storeOptions();
-        long memtableBytes = Math.min(16 << 20, MemoryBudget.OF_PROCESS.limit() / 4);
+        long memtableBytes = Math.min(16 << 20, TuningFlags.maxServerMemtableBytes());
         return options.withMemtableBytes(context.flags().tuning.memtableBytesOr(String.valueOf(memtableBytes)))
                 .withBlockCacheBytes(context.flags().tuning.cacheBytesOr(String.valueOf(2 * memtableBytes)));
     }

@@ -67,8 +67,7 @@ public final class KvServer implements Closeable {
         this.loops = NetworkThread.group(Math.max(2, Runtime.getRuntime().availableProcessors()), "kv-server");
         this.workers = Workers.compensating("kv-scan");
         this.leases = new Leases(memory);
-        this.readers =
-                new ReaderBudget(Runtime.getRuntime().maxMemory() / 4, HeapGauge.RETAINED, workers, System::nanoTime);
+        this.readers = new ReaderBudget(MemoryBudget.OF_PROCESS.limit(), HeapGauge.RETAINED, workers, System::nanoTime);
         this.snapshots = new OpenSnapshots(SNAPSHOT_LEASE, System::nanoTime, readers);
         this.endpoint =
                 new StoreEndpoint(authentication.guard().around(service, "grpc"), snapshots, loops, workers, memory);

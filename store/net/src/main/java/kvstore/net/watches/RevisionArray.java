@@ -8,7 +8,8 @@ import kvstore.net.v1.Write;
 
 /** An append-only byte array of consecutive serialized revisions. */
 final class RevisionArray {
-    private static final int TYPICAL_BYTES = 1 << 20;
+    /** Leaves room for the array's header. Otherwise G1 would take two regions of 1 MiB for it. */
+    private static final int TYPICAL_BYTES = (1 << 20) - 32;
 
     private final byte[] bytes;
     private final long first;
