@@ -67,6 +67,34 @@ class GrpcBudgetTest {
     }
 
     @Test
+    void refusedWriteWaitsForTheMemoryOfTheCurrentValue() throws Exception {
+        served.store.put(KEY, LARGE);
+        others.hold(LIMIT);
+
+        var result = client.updateAsync(new Update().ifAbsent(KEY).put(KEY, new byte[1]));
+        releaseOnceARequestWaits();
+
+        assertThat(result.get().refusedCondition()).isEqualTo(1);
+        assertThat(result.get().current().value()).isEqualTo(LARGE);
+    }
+
+    @Test
+    void refusedWriteIsSentAgainIfItsKeyChangesWhileTheReplyWaits() throws Exception {
+        served.store.put(KEY, LARGE);
+        others.hold(LIMIT);
+
+        var result = client.updateAsync(new Update().ifAbsent(KEY).put(KEY, new byte[1]));
+        Eventually.isTrue(() -> budget.shortfall() > 0);
+        try (KvClient other = KvClient.connect(server.address())) {
+            other.delete(KEY);
+        }
+        others.close();
+
+        assertThat(result.get().isDone()).isTrue();
+        assertThat(served.store.get(KEY)).hasSize(1);
+    }
+
+    @Test
     void scanWaitsForAnEntryAndSkipsNone() throws Exception {
         served.store.put(new byte[] {1}, new byte[1]);
         served.store.put(new byte[] {2}, LARGE);

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param version the new version of the changed keys; for a rejected write, the version of the key whose condition
  *     failed
  * @param refusedCondition the 1-based position of the first failed condition; 0 if the write was not rejected
- * @param current the state of the key whose condition failed; {@code null} if the write was not rejected or the key has
- *     changed since. For the command of an {@link Extension}, its result; the version is then the log index
+ * @param current the state of the key whose condition failed; {@code null} if the write was not rejected, or the key has
+ *     changed since, or the log entry returns too many values. For the command of an {@link Extension}, its result; the version is then the log index
  */
 public record Outcome(
         Kind kind,

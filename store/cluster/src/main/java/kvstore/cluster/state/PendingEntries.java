@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class PendingEntries implements WriteTarget<StoredEntry> {
     static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
 
+    /** The limit on the values that the refusals of one log entry return. It exceeds the largest value. */
+    private static final int MAX_RETURNED_BYTES = 2 << 20;
+
     private final MonitoredStore store;
     private final SlotOwnership division;
     private final ExpiryIndex deadlines;
@@ -52,6 +55,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
 
     private long revision;
     private long firstRevision;
+    private long returnedBytes;
 
     /** @param batch receives the changes; the caller writes and clears it */
     PendingEntries(MonitoredStore store, SlotOwnership division, ExpiryIndex deadlines, WriteBatch batch) {
@@ -75,6 +79,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         changed.clear();
         putKeys = null;
         revisions.clear();
+        returnedBytes = 0;
         clockMillis = nowMillis;
         expiryMillis = Math.min(nowMillis, expiryLimit);
         revision = lastRevision;
@@ -97,6 +102,12 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
 
     long expiryMillis() {
         return expiryMillis;
+    }
+
+    /** Counts a value that a refusal returns, and returns whether the current log entry has room for it. */
+    boolean mayReturn(ByteString value) {
+        returnedBytes += value.size();
+        return value.isEmpty() || returnedBytes <= MAX_RETURNED_BYTES;
     }
 
     /** Returns the current revision. */

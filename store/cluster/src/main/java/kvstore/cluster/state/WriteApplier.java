@@ -40,7 +40,19 @@ final class WriteApplier {
         return false;
     }
 
+    /**
+     * Applies a write. Thousands of refusals fit into one log entry, and their values would exhaust every replica's heap.
+     * So the later ones have no value, and their clients send them again.
+     */
     Outcome apply(Write write) throws IOException {
+        Outcome outcome = decide(write);
+        Found current = outcome.current();
+        return current == null || write.getClient() == 0 || entries.mayReturn(current.getValue())
+                ? outcome
+                : Outcome.refused(outcome.refusedCondition(), outcome.version(), null);
+    }
+
+    private Outcome decide(Write write) throws IOException {
         if (!division.slots().has(write)) {
             return Outcome.MOVED;
         }

@@ -191,6 +191,9 @@ public final class MemoryBudget {
         lease.pool = bytes == 0 ? null : pool;
         isFull = work.used >= work.limit;
         var _ = bytes == 0 ? holders.remove(lease) : holders.add(lease);
+        if (bytes > 0 && lease.isClosed()) { // another thread has just closed it, and may have seen no bytes
+            account(lease, 0);
+        }
     }
 
     synchronized void await(Lease lease, long bytes, Runnable onGrant) {

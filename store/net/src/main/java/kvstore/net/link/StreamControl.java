@@ -101,7 +101,7 @@ public final class StreamControl extends ServerStreamTracer {
             int wanted = suspends ? 0 : windows.initialWindowSize();
             windows.incrementWindowSize(stream, wanted - windows.initialWindowSize(stream));
             if (!suspends) {
-                open.flush();
+                open.eventLoop().execute(open::flush); // flushing here could call back into the caller
             }
         } catch (Http2Exception e) {
             open.pipeline().fireExceptionCaught(e);

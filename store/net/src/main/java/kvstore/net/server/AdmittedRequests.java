@@ -2,7 +2,9 @@ package kvstore.net.server;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,15 +22,13 @@ import kvstore.net.v1.Write;
 /**
  * Passes the requests of one gRPC call to the service, in order, as the memory budget admits them.
  *
- * <p>A write waits for the memory of its copies. The size of a get is unknown until it has run, so a value that does not
- * fit is dropped. The get then waits for that size, and runs again. Each reply that is delivered has been charged to the
- * {@link StreamMemory}, and the receiver releases it.
+ * <p>A write waits for the memory of its copies. The size of a reply is unknown until its request has run, so a value that
+ * does not fit becomes a {@link DroppedReply}, which waits for that size. Each reply that is delivered has been charged to
+ * the {@link StreamMemory}, and the receiver releases it.
  *
  * <p><b>Threads.</b> Confined to the connection's event loop. Replies are delivered on any thread.
  */
 final class AdmittedRequests {
-    private record Dropped(Request get, int bytes) {}
-
     private final SnapshotRequests service;
     private final StreamMemory memory;
     private final Consumer<Reply> answer;
@@ -36,7 +36,7 @@ final class AdmittedRequests {
     /** The first batch waits for the budget, and the others for the first. */
     private final Queue<Batch> queue = new ArrayDeque<>();
 
-    private final Queue<Dropped> dropped = new ArrayDeque<>();
+    private final Queue<DroppedReply> dropped = new ArrayDeque<>();
     private boolean isRetrying;
     private boolean isClosed;
 
@@ -78,7 +78,7 @@ final class AdmittedRequests {
             }
         }
         if (!admitted.isEmpty()) {
-            enqueue(new Batch(admitted, workBytes, false));
+            enqueue(new Batch(admitted, workBytes, Map.of()));
         }
     }
 
@@ -134,13 +134,17 @@ final class AdmittedRequests {
             return;
         }
         List<Request> gets = new ArrayList<>();
+        Map<Long, DroppedReply> retried = new HashMap<>();
         long bytes = 0;
-        while (!dropped.isEmpty() && (gets.isEmpty() || bytes + dropped.element().bytes <= shareBytes)) {
-            bytes += dropped.element().bytes;
-            gets.add(dropped.remove().get);
+        while (!dropped.isEmpty()
+                && (gets.isEmpty() || bytes + dropped.element().bytes() <= shareBytes)) {
+            DroppedReply next = dropped.remove();
+            bytes += next.bytes();
+            gets.add(next.get());
+            retried.put(next.get().getId(), next);
         }
         isRetrying = true;
-        enqueue(new Batch(gets, Math.min(bytes + bytes / 8, memory.budget().limit()), true)); // values may grow
+        enqueue(new Batch(gets, Math.min(bytes + bytes / 8, memory.budget().limit()), retried)); // values may grow
     }
 
     /** Discards the requests that have not started. */
@@ -154,6 +158,7 @@ final class AdmittedRequests {
     private final class Batch {
         private final List<Request> requests;
         private final long workBytes;
+        private final Map<Long, DroppedReply> retried;
         private final boolean isRetry;
         private final Lease lease = memory.lease();
         private final AtomicInteger unanswered;
@@ -164,10 +169,11 @@ final class AdmittedRequests {
         /** The input that is released with the last reply. Set before the first. */
         private long requestBytes;
 
-        Batch(List<Request> requests, long workBytes, boolean isRetry) {
+        Batch(List<Request> requests, long workBytes, Map<Long, DroppedReply> retried) {
             this.requests = requests;
             this.workBytes = workBytes;
-            this.isRetry = isRetry;
+            this.retried = retried;
+            this.isRetry = !retried.isEmpty();
             this.unanswered = new AtomicInteger(requests.size());
             this.prepaidBytes = new AtomicLong(isRetry ? workBytes : 0);
         }
@@ -183,12 +189,15 @@ final class AdmittedRequests {
 
         private void replied(Reply reply) {
             int bytes = reply.getSerializedSize();
-            if (!reply.hasFound() || (isRetry && prepaidBytes.addAndGet(-bytes) >= 0)) {
+            DroppedReply earlier = isRetry ? retried.get(reply.getId()) : null;
+            if (earlier != null && (earlier.refusal() != null || prepaidBytes.addAndGet(-bytes) >= 0)) {
+                deliver(earlier.restore(reply)); // a refusal cannot have grown
+            } else if (!DroppedReply.hasValue(reply)) {
                 deliver(reply);
             } else if (memory.tryAddReply(bytes)) {
                 answer.accept(reply);
             } else {
-                drop(reply.getId(), bytes);
+                drop(reply);
             }
             if (unanswered.decrementAndGet() == 0) {
                 lease.close();
@@ -198,19 +207,22 @@ final class AdmittedRequests {
             }
         }
 
-        private void drop(long id, int bytes) {
-            Request get = requests.stream()
-                    .filter(request -> request.getId() == id && request.hasGet())
+        private void drop(Reply reply) {
+            DroppedReply later = requests.stream()
+                    .filter(request -> request.getId() == reply.getId())
                     .findFirst()
-                    .orElseThrow();
-            if (bytes > memory.budget().limit()) {
-                refuse(get, bytes);
-                return;
+                    .map(request -> DroppedReply.of(request, reply))
+                    .orElse(null);
+            if (later == null) {
+                deliver(reply);
+            } else if (later.bytes() > memory.budget().limit()) {
+                refuse(later.get(), later.bytes());
+            } else {
+                onLoop(() -> {
+                    dropped.add(later);
+                    retry();
+                });
             }
-            onLoop(() -> {
-                dropped.add(new Dropped(get, bytes));
-                retry();
-            });
         }
 
         private void finish() {

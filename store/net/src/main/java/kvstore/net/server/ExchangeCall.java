@@ -135,7 +135,10 @@ final class ExchangeCall implements StreamObserver<Requests> {
 
     private void readMore() {
         passOn();
-
+        if (passedOn == arrived.size()) { // an idle call must not keep its last message, which is no longer charged
+            arrived = List.of();
+            passedOn = 0;
+        }
         askForMessage();
     }
 

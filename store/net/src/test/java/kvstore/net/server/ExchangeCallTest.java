@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.netty.shaded.io.netty.util.concurrent.ImmediateEventExecutor;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,9 @@ import kvstore.net.v1.Replies;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Requests;
+import kvstore.net.v1.Write;
 import kvstore.repeat.Setting;
+import kvstore.waiting.Eventually;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +37,7 @@ class ExchangeCallTest {
     /** The in-flight limit before the first reply. */
     private static final int INITIAL_LIMIT = new InFlightLimit(new MemoryBudget(MEMORY_BYTES)).most();
 
+    private final Leases leases = new Leases(new MemoryBudget(MEMORY_BYTES));
     private final Connection client = new Connection();
     private final List<Long> sent = new ArrayList<>();
 
@@ -176,6 +180,38 @@ class ExchangeCallTest {
         assertThat(service.asked.stream().map(Request::getId).sorted()).isEqualTo(sent);
     }
 
+    @Test
+    void idleCallKeepsNoRequest() throws Exception {
+        ScriptedService service = service(SMALL);
+        ExchangeCall call = call(service);
+        client.take();
+
+        call.onNext(gets(1));
+        WeakReference<Request> answered =
+                new WeakReference<>(service.asked.iterator().next());
+        service.asked.clear();
+
+        Eventually.isTrue(() -> {
+            System.gc();
+            return answered.refersTo(null);
+        });
+        call.onCompleted(); // keeps the call reachable until now
+    }
+
+    /** A node forwards an etcd command as a write, and gets its result as a value. */
+    @Test
+    void resultOfAWriteIsSentEvenIfTheBudgetIsFull() {
+        ExchangeCall call = call(service(LARGE));
+        client.take();
+        leases.forWork().hold(MEMORY_BYTES);
+
+        call.onNext(Requests.newBuilder()
+                .addRequests(Request.newBuilder().setWrite(Write.getDefaultInstance()))
+                .build());
+
+        assertThat(client.received).hasSize(1);
+    }
+
     /** Sends batches of 100 gets while the server reads them, and returns how many reached the store. */
     private int sendWhileAskedFor(int valueBytes) {
         ScriptedService service = service(valueBytes);
@@ -198,8 +234,7 @@ class ExchangeCallTest {
                 new SnapshotRequests(service, snapshots, Runnable::run),
                 client,
                 ImmediateEventExecutor.INSTANCE,
-                new StreamMemory(
-                        new Leases(new MemoryBudget(MEMORY_BYTES)), false, Runnable::run, suspends -> {}, () -> {}),
+                new StreamMemory(leases, false, Runnable::run, suspends -> {}, () -> {}),
                 ended -> {});
         call.start();
         return call;
