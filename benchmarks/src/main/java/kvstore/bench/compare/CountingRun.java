@@ -34,7 +34,7 @@ final class CountingRun {
         this.run = run;
     }
 
-    /** Runs the writing workloads of the last store. Reads are counted after the fill, where they are also timed. */
+    /** Runs the writing workloads of the last store. Reads are counted in the state after the fill, as they are timed. */
     static Counts count(Contender contender, LoadSettings load, Path directory) throws IOException {
         List<Workload> workloads = load.stores().getLast();
         try (ContenderRun run = new ContenderRun(contender, load, workloads, directory, System::nanoTime)) {
@@ -48,12 +48,21 @@ final class CountingRun {
 
     private Counts count(List<Workload> workloads) throws IOException {
         run.run(workloads.getFirst());
+        double searched = ComparisonResult.Entrant.of(contender).readAmplification(run.stats());
+        Path filled = run.copyCrashImage("filled");
+        // The reads come last: an engine may compact when its writes pause, and the counts would depend on that time.
+        for (Workload workload : workloads.subList(1, workloads.size())) {
+            if (!workload.isReadOnly() && workload != Workload.READWHILEWRITING) { // whose writes depend on the time
+                run.run(workload);
+            }
+        }
+        ProcessResults found = run.found(run.phases(), Map.of());
+        Path killed = run.copyCrashImage("killed");
         double perGet;
         double perMissingGet;
         double perSeek;
-        double searched = ComparisonResult.Entrant.of(contender).readAmplification(run.stats());
         ObservedDisk disk = new ObservedDisk(contender.options().disk());
-        try (KeyValueStore copy = open(run.copyCrashImage("filled"), disk)) {
+        try (KeyValueStore copy = open(filled, disk)) {
             ContenderRun.rest(copy);
             perGet = filesPerRead(disk, 0, item -> copy.get(run.model().keyOf(item)));
             perMissingGet = filesPerRead(disk, 1, item -> copy.get(run.model().keyAfter(item)));
@@ -62,13 +71,6 @@ final class CountingRun {
                     2,
                     item -> Subject.of(copy).scan(run.model().keyOf(item), Workload.SEEK_ENTRIES, (_, _) -> {}));
         }
-        for (Workload workload : workloads.subList(1, workloads.size())) {
-            if (!workload.isReadOnly() && workload != Workload.READWHILEWRITING) { // whose writes depend on the time
-                run.run(workload);
-            }
-        }
-        ProcessResults found = run.found(run.phases(), Map.of());
-        Path killed = run.copyCrashImage("killed");
         long diskBytes = FileTree.bytes(killed);
         DiskActivity recovery = new DiskActivity();
         try (KeyValueStore copy = disk.record(recovery, () -> open(killed, disk))) {

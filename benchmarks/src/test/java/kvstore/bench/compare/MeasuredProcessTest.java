@@ -11,6 +11,8 @@ import java.util.List;
 import kvstore.CompactionStrategy;
 import kvstore.Compression;
 import kvstore.Durability;
+import kvstore.ForwardingStore;
+import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
@@ -101,6 +103,31 @@ class MeasuredProcessTest {
         LoadSettings load = load(4_000, Workload.FILLRANDOM, Workload.OVERWRITE);
 
         assertThat(count(engine, load, "first")).isEqualTo(count(engine, load, "second"));
+    }
+
+    @Test
+    void countedWritesDoNotPauseWhileReadsAreCounted() throws Exception {
+        StringBuilder calls = new StringBuilder();
+        StorageEngine recording = new PlantedSlowdownTest.FixedSpeed() {
+            @Override
+            public KeyValueStore open(Path store, StoreOptions options) throws IOException {
+                calls.append('o');
+                return new ForwardingStore(super.open(store, options)) {
+                    @Override
+                    public void put(byte[] key, byte[] value) throws IOException {
+                        calls.append('p');
+                        super.put(key, value);
+                    }
+                };
+            }
+        };
+
+        CountingRun.count(
+                new Contender("map", recording, OPTIONS), load(10, Workload.FILLRANDOM, Workload.OVERWRITE), directory);
+
+        assertThat(calls)
+                .as("opens and puts; a pause would start an idle compaction")
+                .matches("op{20}oo");
     }
 
     @Test
