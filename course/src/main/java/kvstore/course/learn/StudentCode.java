@@ -139,7 +139,7 @@ public final class StudentCode {
         EngineBuild build = new EngineBuild(exercises, copy, track).withCurrentWeek();
         Path classes = compile(build, Engines.label(choice.name()));
         choice.design.ifPresent(
-                own -> note(own.note() + "; for that one, add -e " + Engines.MINE + Engines.label(ours)));
+                own -> note(own.note() + "; for that one, select the engine " + Engines.MINE + Engines.label(ours)));
         Watchdog.guardCommand();
         List<Path> libraries = build.libraries();
         List<String> classPath = new ArrayList<>(List.of(classes.toString(), System.getProperty("java.class.path")));
