@@ -75,7 +75,7 @@ final class ExchangeCall implements StreamObserver<Requests> {
         this.memory = memory;
         this.client = client;
         this.loop = loop;
-        this.limit = new InFlightLimit(memory.budget());
+        this.limit = new InFlightLimit(memory.budget(), memory.isNode());
         this.onEnd = onEnd;
         client.disableAutoRequest();
         client.setOnReadyHandler(this::send);

@@ -12,13 +12,22 @@ final class InFlightLimit {
     private static final int MAX = 4096;
     private static final int MAX_BYTES = 16 << 20;
 
+    /** All clients of another node share its stream, and some of their requests wait for locks or for the log. */
+    private static final int MIN_FOR_NODE = 8;
+
     private final int shareBytes;
+    private final int min;
 
     /** The estimated reply size. Updated without locking; a lost update is harmless. */
     private volatile int expectedReplyBytes = 512 << 10;
 
     InFlightLimit(MemoryBudget budget) {
+        this(budget, false);
+    }
+
+    InFlightLimit(MemoryBudget budget, boolean isNode) {
         this.shareBytes = Math.min(MAX_BYTES, budget.shareBytes());
+        this.min = Math.max(isNode ? MIN_FOR_NODE : 2, shareBytes >> 20);
     }
 
     /**
@@ -26,7 +35,7 @@ final class InFlightLimit {
      * takes minutes does not block the rest.
      */
     int most() {
-        return Math.clamp(shareBytes / expectedReplyBytes, Math.max(2, shareBytes >> 20), MAX);
+        return Math.clamp(shareBytes / expectedReplyBytes, min, MAX);
     }
 
     /** Updates the size estimate, which rises immediately and decays slowly. */

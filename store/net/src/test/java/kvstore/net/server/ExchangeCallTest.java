@@ -181,6 +181,15 @@ class ExchangeCallTest {
     }
 
     @Test
+    void largeReplyLeavesRoomForSeveralRequestsOfAnotherNode() {
+        InFlightLimit limit = new InFlightLimit(new MemoryBudget(16 << 20), true);
+
+        limit.replied(LARGE);
+
+        assertThat(limit.most()).isEqualTo(8);
+    }
+
+    @Test
     void idleCallKeepsNoRequest() throws Exception {
         ScriptedService service = service(SMALL);
         ExchangeCall call = call(service);
