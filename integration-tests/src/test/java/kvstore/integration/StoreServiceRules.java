@@ -25,24 +25,33 @@ final class StoreServiceRules {
     /** The other default methods that a wrapper inherits on purpose. */
     private static final Map<String, List<String>> INHERITED = Map.of(
             // This is already the view for one caller. Like the next three, it wraps only cluster nodes, which serve
-            // all keys.
+            // all keys, and cannot clear them in one write.
             "CallerIdentityService",
-            List.of("as", "asShard"),
+            List.of("as", "asShard", "clear"),
             "AuthorizedService",
-            List.of("asShard"),
+            List.of("asShard", "clear"),
             "Measured",
-            List.of("asShard"),
+            List.of("asShard", "clear"),
             "PatientService",
-            List.of("asShard"),
+            List.of("asShard", "clear"),
             // The wrapped local store has no shards or per-caller views. All snapshots must pass the check in
             // snapshot().
             "QuorumReads",
             List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "isSharded", "snapshotOf"),
+            // Likewise, and only Redis clients flush, which do not use this view.
             "ShardView",
-            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "isSharded", "snapshotOf"),
-            // Likewise, and only the primary serves watches.
+            List.of("as", "clear", "getAtomically", "transactionSnapshot", "scanSnapshot", "isSharded", "snapshotOf"),
+            // Likewise, and only the primary serves watches and writes.
             "StandbyService",
-            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "isSharded", "snapshotOf", "watch"));
+            List.of(
+                    "as",
+                    "clear",
+                    "getAtomically",
+                    "transactionSnapshot",
+                    "scanSnapshot",
+                    "isSharded",
+                    "snapshotOf",
+                    "watch"));
 
     @ArchTest
     static final ArchRule snapshotGetsFormsNoCycle = noClasses()

@@ -1,5 +1,6 @@
 package kvstore.net;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,7 +76,7 @@ class GrpcBudgetTest {
         releaseOnceARequestWaits();
 
         assertThat(result.get().refusedCondition()).isEqualTo(1);
-        assertThat(result.get().current().value()).isEqualTo(LARGE);
+        assertThat(requireNonNull(result.get().current()).value()).isEqualTo(LARGE);
     }
 
     @Test
