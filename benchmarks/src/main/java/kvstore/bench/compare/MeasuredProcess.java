@@ -27,9 +27,6 @@ public final class MeasuredProcess implements Comparison.Measurer {
     /** The file with the reply to the last request. */
     static final String REPLY = "reply.json";
 
-    /** One turn of a slow read, such as a seek through many tables, has too few operations for the JIT to compile it. */
-    private static final int READ_TURNS_IN_WARM_UP = 8;
-
     private final Contender contender;
     private final LoadSettings load;
     private final Path directory;
@@ -66,40 +63,38 @@ public final class MeasuredProcess implements Comparison.Measurer {
     /** Counting comes between the warm-up runs, because its wrappers and traces make the JIT discard compiled code. */
     @Override
     public Preparation prepare() throws IOException {
-        warmUp(1);
+        warmUp();
         for (int size : contender.isFoundByName() ? load.sizes() : List.<Integer>of()) {
             Path own = newDirectory();
             counts.add(CountingRun.count(contender, load.at(size), own));
             FileTree.delete(own);
         }
-        warmUp(READ_TURNS_IN_WARM_UP);
+        warmUp();
         return new Preparation(counts, wrongInWarmUp);
     }
 
-    private void warmUp(int readTurns) throws IOException {
-        wrongInWarmUp += measure(load.warmUp(), 0, List.of(), readTurns).wrong();
+    private void warmUp() throws IOException {
+        wrongInWarmUp += measure(load.warmUp(), 0, List.of()).wrong();
     }
 
     @Override
     public Run run(int number) throws IOException {
         List<Run> smaller = new ArrayList<>();
         for (int size : load.smallerSizes()) {
-            smaller.add(measure(load.at(size), number, List.of(), 1));
+            smaller.add(measure(load.at(size), number, List.of()));
         }
-        return measure(load, number, smaller, 1);
+        return measure(load, number, smaller);
     }
 
     /** Runs the workloads of each store. The last store's statistics are reported, and it is recovered. */
-    private Run measure(LoadSettings sized, int number, List<Run> smaller, int readTurns) throws IOException {
+    private Run measure(LoadSettings sized, int number, List<Run> smaller) throws IOException {
         Path own = newDirectory();
         List<WorkloadResult> phases = new ArrayList<>();
         List<Run> runs = new ArrayList<>();
         for (List<Workload> workloads : sized.stores()) {
             try (ContenderRun run = new ContenderRun(contender, sized, workloads, own, clock)) {
                 for (Workload workload : workloads) {
-                    for (int turn = workload.isReadOnly() ? readTurns : 1; turn > 0; turn--) {
-                        run.run(workload);
-                    }
+                    run.run(workload);
                 }
                 phases.addAll(run.phases());
                 if (workloads.equals(sized.stores().getLast())) {
