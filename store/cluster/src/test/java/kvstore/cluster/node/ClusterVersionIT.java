@@ -1,6 +1,7 @@
 package kvstore.cluster.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -208,7 +209,8 @@ class ClusterVersionIT {
         ByteString next = ByteString.copyFromUtf8(Integer.toString(ClusterVersion.NEWEST + 1));
         cluster.stop("n3");
 
-        Write raise = Settings.change(ClusterVersion.SETTING, settings().get(ClusterVersion.SETTING), next);
+        Write raise = Settings.change(
+                ClusterVersion.SETTING, requireNonNull(settings().get(ClusterVersion.SETTING)), next);
         TestCluster.propose(cluster.node(cluster.leader()), raise);
 
         assertThatThrownBy(() -> cluster.node("n1").hasEnded(60_000)).hasMessageContaining("version has risen");

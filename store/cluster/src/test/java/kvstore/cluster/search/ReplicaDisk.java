@@ -55,8 +55,8 @@ final class ReplicaDisk {
 
     /** Makes the writes of a metadata file fail until the result is closed, by occupying the name of its temporary file. */
     Closeable failWritesOf(String name) throws IOException {
-        Path obstacle = Files.createDirectories(node.resolve("obstacle").resolve("entry"))
-                .getParent();
+        Path obstacle = node.resolve("obstacle");
+        Files.createDirectories(obstacle.resolve("entry"));
         Path temporary = metadata(name + ".tmp");
         try {
             Files.move(obstacle, temporary);
