@@ -31,8 +31,8 @@ final class BatchReads {
     /** The approximate heap size of the request, the reply and the map entry for one key. */
     private static final int KEY_BYTES = 256;
 
-    /** A snapshot is lost only when the node that holds it fails. */
-    private static final int SNAPSHOT_ATTEMPTS = 3;
+    /** A snapshot is lost when the node that holds it fails, or closes it because it retains too much overwritten data. */
+    private static final int SNAPSHOT_ATTEMPTS = 10;
 
     private final Map<ByteString, Found> found;
     private final Map<ByteString, Failure> failed = new HashMap<>();
@@ -96,7 +96,7 @@ final class BatchReads {
                 shared,
                 actions,
                 memory,
-                SNAPSHOT_ATTEMPTS,
+                actions.size() == 1 ? SNAPSHOT_ATTEMPTS : 1, // a pipeline continues with fewer commands instead
                 entries -> entries.addStamps(shared.service(), actions, done));
     }
 
@@ -125,7 +125,7 @@ final class BatchReads {
         return keys;
     }
 
-    private boolean hasLostSnapshot() {
+    boolean hasLostSnapshot() {
         return failed.values().stream().anyMatch(failure -> failure.getReason() == Failure.Reason.SNAPSHOT_GONE);
     }
 

@@ -196,6 +196,12 @@ final class OptimisticBatch {
     }
 
     private void decide(BatchReads entries) {
+        if (actions.size() > 1 && entries.hasLostSnapshot()) {
+            // Other clients' writes make the leader close old snapshots. Fewer keys are read sooner, and one needs
+            // none.
+            startPart(actions.subList(0, actions.size() / 2), this::finish);
+            return;
+        }
         int possible = entries.possible(actions);
         if (possible == 0) {
             makeRoom(entries.bytes(), 1);

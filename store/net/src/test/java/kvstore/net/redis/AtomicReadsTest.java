@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
@@ -106,6 +107,20 @@ class AtomicReadsTest {
         interleaved.add("MSET a 2 b 2");
 
         assertThat(reader.ask("MGET a b")).isEqualTo("*2 $1 2 $1 2");
+    }
+
+    @Test
+    void pipelineSucceedsAlthoughEverySnapshotIsLost() throws IOException {
+        lostSnapshots.set(Integer.MAX_VALUE);
+        List<String> keys = IntStream.range(0, 100)
+                .mapToObj(i -> i % 2 == 0 ? "a" : "absent" + i)
+                .toList();
+
+        reader.sendAll(keys.stream().map(key -> List.of("GET", key)).toList());
+
+        for (String key : keys) {
+            assertThat(reader.reply()).isEqualTo(key.equals("a") ? "$1 1" : "$-1");
+        }
     }
 
     @Test
