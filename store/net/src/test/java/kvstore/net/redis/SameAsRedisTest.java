@@ -79,7 +79,8 @@ class SameAsRedisTest {
     }
 
     private static boolean needsSingleSlot(List<String> command) {
-        return SINGLE_SLOT.contains(command.getFirst()) || (command.getFirst().equals("DEL") && command.size() > 2);
+        return SINGLE_SLOT.contains(command.getFirst())
+                || (command.getFirst().matches("DEL|UNLINK") && command.size() > 2);
     }
 
     private static void compareRandomCommands(
