@@ -6,9 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
-import kvstore.cli.backup.BackupCommand;
-import kvstore.cli.backup.RestoreCommand;
-import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.coordination.ElectCommand;
 import kvstore.cli.coordination.LockCommand;
@@ -21,24 +18,13 @@ import kvstore.cli.data.KeyValueSplitter;
 import kvstore.cli.data.PutCommand;
 import kvstore.cli.data.ScanCommand;
 import kvstore.cli.data.WatchCommand;
-import kvstore.cli.doctor.DoctorCommand;
-import kvstore.cli.etcd.EtcdCommand;
 import kvstore.cli.explain.ExplainCommand;
-import kvstore.cli.inspect.InspectCommand;
 import kvstore.cli.maintenance.CheckpointCommand;
 import kvstore.cli.maintenance.CompactCommand;
 import kvstore.cli.maintenance.FlushCommand;
 import kvstore.cli.maintenance.SyncCommand;
 import kvstore.cli.maintenance.UpgradeCommand;
 import kvstore.cli.maintenance.VerifyCommand;
-import kvstore.cli.node.NodeCommand;
-import kvstore.cli.replication.FollowCommand;
-import kvstore.cli.replication.PromoteCommand;
-import kvstore.cli.security.CertsCommand;
-import kvstore.cli.security.UsersCommand;
-import kvstore.cli.server.ServeCommand;
-import kvstore.cli.service.ServiceCommand;
-import kvstore.cli.shards.ShardsCommand;
 import kvstore.cli.shell.OpenShellCommand;
 import kvstore.cli.shell.ShellLineCommand;
 import kvstore.cli.shell.ShellWords;
@@ -56,7 +42,7 @@ final class Commands {
     private final CommandContext context;
     private final Map<String, Supplier<Object>> byName = new LinkedHashMap<>();
 
-    /** Registers the built-in commands in help order. */
+    /** Registers the commands of this module. */
     Commands(CommandContext context) {
         this.context = context;
         byName.put("shell", () -> new OpenShellCommand(context));
@@ -70,24 +56,10 @@ final class Commands {
         byName.put("import", () -> new ImportCommand(context));
         byName.put("export", () -> new ExportCommand(context));
         byName.put("verify", () -> new VerifyCommand(context));
-        byName.put("doctor", () -> new DoctorCommand(context));
-        byName.put("inspect", () -> new InspectCommand(context));
-        byName.put("serve", () -> new ServeCommand(context));
-        byName.put("follow", () -> new FollowCommand(context));
-        byName.put("promote", () -> new PromoteCommand(context));
-        byName.put("shards", () -> ShardsCommand.with(context));
         byName.put(
                 "watch",
                 () -> added().getOrDefault("watch", () -> new WatchCommand(context))
                         .get());
-        byName.put("cluster", () -> ClusterCommand.with(context));
-        byName.put("node", () -> new NodeCommand(context));
-        byName.put("service", () -> ServiceCommand.with(context));
-        byName.put("certs", () -> CertsCommand.with(context));
-        byName.put("users", () -> UsersCommand.with(context));
-        byName.put("backup", () -> BackupCommand.with(context));
-        byName.put("restore", () -> new RestoreCommand(context));
-        byName.put("etcd", () -> EtcdCommand.with(context));
         byName.put("lock", () -> new LockCommand(context));
         byName.put("elect", () -> new ElectCommand(context));
         byName.put("flush", () -> new FlushCommand(context));
@@ -129,9 +101,11 @@ final class Commands {
         if (byName.containsKey(word)) {
             return Optional.of(byName.get(word).get());
         }
-        Supplier<Object> other = added().get(word);
-        if (other != null) {
-            return Optional.of(other.get());
+        for (CommandSet set : ServiceLoader.load(CommandSet.class)) {
+            Supplier<Object> other = set.commands(context).get(word);
+            if (other != null) {
+                return Optional.of(other.get());
+            }
         }
         return ShellWords.verb(word).map(verb -> {
             Supplier<Object> command = byName.get(verb.toLowerCase(Locale.ROOT));

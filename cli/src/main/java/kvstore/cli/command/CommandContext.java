@@ -21,9 +21,9 @@ import kvstore.directory.ClockMarks;
 import kvstore.directory.DataDirectory;
 import kvstore.io.Closing;
 import kvstore.net.ClusterStore;
-import kvstore.net.ShardGuard;
 import kvstore.replication.Role;
 import kvstore.replication.Standbys;
+import kvstore.sharded.ShardedStore;
 import org.jspecify.annotations.Nullable;
 
 /** The context of one command: its standard streams, its flags, and access to the store that the flags select. */
@@ -95,7 +95,7 @@ public final class CommandContext {
     /** A learner's engine is not read, because its get may be unfinished. */
     private KeyValueStore requireWhole(KeyValueStore store) throws IOException {
         try {
-            if (flags.server().isEmpty() && !flags.mine && ShardGuard.isShard(ObservedEngine.unobserved(store))) {
+            if (flags.server().isEmpty() && !flags.mine && ShardedStore.sharing(ObservedEngine.unobserved(store)).isPresent()) {
                 throw new IllegalArgumentException(flags.directoryPath() + " holds only one shard; serve it, and use"
                         + " --sharded --connect with all servers, or add --per-server to scan, count or export it");
             }

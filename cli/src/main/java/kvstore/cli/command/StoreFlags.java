@@ -21,7 +21,7 @@ import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import kvstore.net.Login;
 import kvstore.net.link.Certificates;
-import kvstore.production.node.SecurityWarnings;
+import kvstore.net.link.ExpiryWarnings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -248,7 +248,7 @@ public final class StoreFlags {
     public void warnOfExpiry(Login login) {
         Optional<Certificates> certificates = login.encryption().certificates();
         if (certificates.isPresent() && !hasWarnedOfExpiry) {
-            SecurityWarnings.ofAdminCertificate(certificates.get(), Instant.now())
+            ExpiryWarnings.ofAdminCertificate(certificates.get(), Instant.now())
                     .ifPresent(warning -> {
                         environment.err().println("kv: " + Escaping.visible(warning));
                         hasWarnedOfExpiry = true;

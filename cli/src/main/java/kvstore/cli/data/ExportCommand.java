@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.OptionalLong;
+import java.util.ServiceLoader;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
-import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
@@ -23,7 +23,6 @@ import kvstore.cli.transfer.JsonLine;
 import kvstore.cli.transfer.TextFile;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
-import kvstore.production.settings.SettingsClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,10 +77,9 @@ public final class ExportCommand extends Subcommand {
     }
 
     private void requireNoEtcd() throws IOException {
-        ConnectedNodes nodes = ConnectedNodes.at(
-                context.flags().server().orElseThrow(), context.flags().login());
+        EtcdProbe probe = ServiceLoader.load(EtcdProbe.class).findFirst().orElseThrow();
         try {
-            if (nodes.ask(node -> new SettingsClient(node).hasEtcd())) {
+            if (probe.hasEtcd(context.flags().server().orElseThrow(), context.flags().login())) {
                 throw new IllegalArgumentException("this cluster has the etcd API, whose keys an export would omit;"
                         + " 'kv backup' copies everything, and --without-etcd exports the other keys");
             }

@@ -3,7 +3,7 @@ package kvstore.cli.store;
 import java.io.IOException;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
-import kvstore.cluster.requests.GroupService;
+import kvstore.net.link.Features;
 import kvstore.explain.Trace;
 import kvstore.net.KvClient;
 import kvstore.sharded.ShardedStore;
@@ -29,7 +29,7 @@ public final class ShardedBatches extends TransparentStore {
 
     /** @param store a single server, or a cluster that may be sharded */
     public ShardedBatches(KvClient store) {
-        this(store, store::writeEach, store.engine().equals("cluster") && !store.hasFeature(GroupService.NO_ETCD));
+        this(store, store::writeEach, store.engine().equals("cluster") && !store.hasFeature(Features.NO_ETCD));
     }
 
     private ShardedBatches(KeyValueStore store, Writer writer, boolean mayHaveEtcd) {

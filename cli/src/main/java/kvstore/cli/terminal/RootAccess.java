@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import kvstore.directory.FileNames;
 import kvstore.io.OperatingSystem;
 import kvstore.io.RealDisk;
-import kvstore.production.certs.CertificateDirectories;
 
 /**
  * Checks of the paths that root is about to use. Other users pass. Root is refused another user's existing data, whose
@@ -25,7 +24,7 @@ import kvstore.production.certs.CertificateDirectories;
 public final class RootAccess {
     /** The entries that identify a store, a node or a CA. */
     private static final Set<String> MARKERS =
-            Set.of(FileNames.STORE, "NODE", FileNames.LOCK, CertificateDirectories.AUTHORITY);
+            Set.of(FileNames.STORE, "NODE", FileNames.LOCK, "authority");
 
     private static final int ROOT = 0;
 

@@ -47,11 +47,6 @@ public final class ShardGuard {
         this.isReplica = isReplica;
     }
 
-    /** Returns whether a store is that of one sharded server. */
-    public static boolean isShard(KeyValueStore store) throws IOException {
-        return store.get(LIST.toByteArray()) != null;
-    }
-
     /** Returns the failure for a request that expects the whole store, or {@code null} if this is not a shard. */
     @Nullable
     Failure refusal() {

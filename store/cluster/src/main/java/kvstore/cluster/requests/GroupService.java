@@ -36,6 +36,7 @@ import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Features;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SoftwareVersion;
 import kvstore.net.link.Successors;
@@ -60,9 +61,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class GroupService implements Closeable {
-    /** The feature of a cluster whose keys are all in this protocol. */
-    public static final String NO_ETCD = "no-etcd";
-
     private static final List<String> FEATURES = List.of("conditions", "ttl", "watch", ReadConditions.FEATURE);
 
     private final GroupMember member;
@@ -124,7 +122,7 @@ public final class GroupService implements Closeable {
                 ? CompletableFuture.failedFuture(
                         new NotProposedException(ofLeader.getFailure().getMessage()))
                 : CompletableFuture.completedFuture(
-                        hello(ofLeader.getClient(), ofLeader.getFeaturesList().contains(NO_ETCD)));
+                        hello(ofLeader.getClient(), ofLeader.getFeaturesList().contains(Features.NO_ETCD)));
     }
 
     private HelloReply hello(long client, boolean lacksEtcd) {
@@ -136,7 +134,7 @@ public final class GroupService implements Closeable {
                 .setMaxValueBytes(ClusterLimits.MAX_VALUE_BYTES)
                 .setMaxWriteBytes(ClusterLimits.MAX_WRITE_BYTES)
                 .addAllFeatures(FEATURES)
-                .addAllFeatures(lacksEtcd ? List.of(NO_ETCD) : List.of())
+                .addAllFeatures(lacksEtcd ? List.of(Features.NO_ETCD) : List.of())
                 .addAllAddresses(
                         member.members().stream().map(Member::getAddress).toList())
                 .build();

@@ -12,12 +12,10 @@ import kvstore.net.Claim;
 import kvstore.net.link.CertificateSubject;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
+import kvstore.net.link.ExpiryWarnings;
 
-/** Security warnings for a server or an administrator, each with a suggested action. */
+/** Security warnings for a server, each with a suggested action. */
 public final class SecurityWarnings {
-    /** Three weeks, so that the warning outlasts a holiday. */
-    private static final Duration RENEW_BEFORE = Duration.ofDays(21);
-
     private SecurityWarnings() {}
 
     /**
@@ -46,35 +44,11 @@ public final class SecurityWarnings {
         certificates.own().ifPresent(own -> {
             String directory =
                     CertificateSubject.hostsIn(own).stream().findFirst().orElse("HOST");
-            ofExpiry(certificates, "its certificate", directory, now).ifPresent(dangers::add);
+            ExpiryWarnings.of(certificates, "its certificate", directory, now).ifPresent(dangers::add);
         });
         if (!certificates.trouble().isEmpty()) {
             dangers.add(certificates.trouble());
         }
         return dangers;
-    }
-
-    /** Returns a warning if these are the admin's certificates and their chain expires soon. No node monitors them. */
-    public static Optional<String> ofAdminCertificate(Certificates certificates, Instant now) {
-        return certificates
-                .own()
-                .flatMap(CertificateSubject::nameIn)
-                .filter(Claim.ADMIN.name()::equals)
-                .flatMap(name -> ofExpiry(certificates, "the admin certificate", name, now));
-    }
-
-    private static Optional<String> ofExpiry(Certificates certificates, String what, String directory, Instant now) {
-        X509Certificate first = certificates.firstToExpire().orElseThrow();
-        Instant end = first.getNotAfter().toInstant();
-        if (!now.plus(RENEW_BEFORE).isAfter(end)) {
-            return Optional.empty();
-        }
-        String expires = (end.isBefore(now) ? " has expired on " : " expires on ")
-                + end.atOffset(ZoneOffset.UTC).toLocalDate();
-        return Optional.of(
-                certificates.own().equals(Optional.of(first))
-                        ? what + expires + "; run 'kv certs renew " + directory + "', and copy the directory there"
-                        : "the CA " + first.getSubjectX500Principal() + " in the chain of " + what + expires
-                                + "; renew or replace that CA, and install the new chain");
     }
 }
