@@ -24,11 +24,14 @@
     <module>week10-production</module>
     <module>week11-transactions</module>
     <module>week12-etcd</module>
+    <module>store/base</module>
     <module>store/wal</module>
     <module>store/lsm</module>
     <module>store/leveled</module>
     <module>store/view</module>
-    <module>store/net</module>
+    <module>store/client</module>
+    <module>store/server</module>
+    <module>store/redis</module>
     <module>store/sharded</module>
     <module>store/standby</module>
     <module>store/cluster</module>
@@ -39,6 +42,7 @@
     <module>client</module>
     <module>kafka-streams</module>
     <module>cli</module>
+    <module>store/admin</module>
     <module>benchmarks</module>
     <module>course/crash-lab</module>
     <module>course/site</module>
@@ -234,7 +238,27 @@
       </dependency>
       <dependency>
         <groupId>kvstore</groupId>
-        <artifactId>net</artifactId>
+        <artifactId>base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>redis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>admin</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -744,7 +768,7 @@
                 <pattern>io.grpc</pattern>
                 <shadedPattern>kvjar.io.grpc</shadedPattern>
               </relocation>
-              <!-- The Netty of netty.version takes the place of gRPC's own copy: see cli/pom.xml. -->
+              <!-- The Netty of netty.version takes the place of gRPC's own copy: see store/admin/pom.xml. -->
               <relocation>
                 <pattern>io.netty</pattern>
                 <shadedPattern>kvjar.io.grpc.netty.shaded.io.netty</shadedPattern>

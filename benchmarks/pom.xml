@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>base</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>wal</artifactId>
       <scope>runtime</scope>
     </dependency>

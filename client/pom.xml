@@ -18,26 +18,13 @@
       <groupId>kvstore</groupId>
       <artifactId>protocol</artifactId>
     </dependency>
-    <!-- Transitive dependencies are excluded, since most are server-only. The client's dependencies follow. -->
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>net</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>base</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>cluster</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>client</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -73,6 +60,11 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -194,27 +186,18 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <artifact>kvstore:net</artifact>
+                  <artifact>kvstore:base</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
-                    <exclude>kvstore/net/redis/**</exclude>
-                    <exclude>kvstore/net/resp/**</exclude>
-                    <exclude>kvstore/net/server/**</exclude>
-                    <exclude>kvstore/net/store/**</exclude>
-                    <exclude>kvstore/net/watches/**</exclude>
-                    <exclude>kvstore/net/KvServer*</exclude>
-                    <exclude>kvstore/net/PatientService*</exclude>
-                    <exclude>kvstore/net/ServedStore*</exclude>
-                    <exclude>kvstore/net/StoreFigures*</exclude>
-                    <exclude>kvstore/net/WireForms*</exclude>
                   </excludes>
                 </filter>
                 <filter>
-                  <artifact>kvstore:cluster</artifact>
-                  <includes>
-                    <include>kvstore/cluster/recipes/**</include>
-                  </includes>
+                  <artifact>kvstore:client</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                  </excludes>
                 </filter>
               </filters>
               <transformers>
@@ -232,7 +215,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../store/view/src/main/java;${project.basedir}/../store/net/src/main/java;${project.basedir}/../store/cluster/src/main/java</sourcepath>
+          <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../store/view/src/main/java;${project.basedir}/../store/client/src/main/java</sourcepath>
           <sourceFileIncludes>
             <include>kvstore/*.java</include>
             <include>kvstore/view/*.java</include>
@@ -245,21 +228,6 @@
             <include>kvstore/net/link/Certificates.java</include>
             <include>kvstore/net/link/Encryption.java</include>
           </sourceFileIncludes>
-          <sourceFileExcludes>
-            <exclude>kvstore/net/KvServer.java</exclude>
-            <exclude>kvstore/net/PatientService.java</exclude>
-            <exclude>kvstore/net/ServedStore.java</exclude>
-            <exclude>kvstore/net/StoreFigures.java</exclude>
-            <exclude>kvstore/net/WireForms.java</exclude>
-          </sourceFileExcludes>
-          <!-- The sources refer to the server's, which need it. -->
-          <additionalDependencies>
-            <dependency>
-              <groupId>io.grpc</groupId>
-              <artifactId>grpc-services</artifactId>
-              <version>${grpc.version}</version>
-            </dependency>
-          </additionalDependencies>
         </configuration>
       </plugin>
       <!-- The installed POM references no parent and none of our modules, so it is self-contained. -->

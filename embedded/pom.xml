@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>base</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>wal</artifactId>
     </dependency>
     <dependency>
@@ -106,6 +110,13 @@
                 <!-- A wildcard would match this module too, whose sources the plugin would then try to download. -->
                 <filter>
                   <artifact>kvstore:common</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:base</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>

@@ -26,7 +26,7 @@
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>net</artifactId>
+      <artifactId>client</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -35,6 +35,10 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>admin</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>

@@ -21,6 +21,10 @@
       <artifactId>common</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
     </dependency>

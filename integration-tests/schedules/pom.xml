@@ -51,7 +51,15 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>net</artifactId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>redis</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -26,7 +26,15 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>net</artifactId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>redis</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>

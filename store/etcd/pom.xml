@@ -21,7 +21,11 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>net</artifactId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>server</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>

@@ -7,14 +7,8 @@
     <version>0.9.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>net</artifactId>
-  <name>Store: server, client and Redis protocol</name>
-
-  <properties>
-    <!-- The client's messages are compiled against the oldest supported runtime. With a newer one, javac links them to methods that older
-         runtimes lack. Dependent modules, and therefore all shipped jars, still get the newest version. -->
-    <protobuf.version>${protoc.version}</protobuf.version>
-  </properties>
+  <artifactId>server</artifactId>
+  <name>Store: gRPC server</name>
 
   <dependencies>
     <dependency>
@@ -23,7 +17,11 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>protocol</artifactId>
+      <artifactId>base</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>client</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -56,16 +54,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
@@ -83,8 +71,25 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The fake services that the tests of the Redis protocol use too. -->
       <plugin>
-        <artifactId>maven-source-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fakes</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>kvstore/net/FakeShardedCluster.class</include>
+                <include>kvstore/net/FakeShardedCluster$*</include>
+                <include>kvstore/net/ScriptedService*</include>
+                <include>kvstore/net/SteppedTime*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

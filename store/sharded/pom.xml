@@ -30,7 +30,17 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>net</artifactId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>redis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>server</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -26,7 +26,12 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>net</artifactId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>server</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -16,6 +16,10 @@
       <artifactId>common</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

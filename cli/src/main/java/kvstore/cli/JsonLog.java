@@ -1,4 +1,4 @@
-package kvstore.cli.server;
+package kvstore.cli;
 
 import com.google.gson.JsonObject;
 import java.time.Instant;
@@ -19,7 +19,7 @@ public final class JsonLog {
 
     private JsonLog() {}
 
-    static String line(Level level, String message) {
+    public static String line(Level level, String message) {
         return object(Instant.now(), level, message).toString();
     }
 

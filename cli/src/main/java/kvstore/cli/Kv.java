@@ -59,7 +59,7 @@ public final class Kv {
     }
 
     /** Builds the tree with all commands. */
-    static CommandLine commandLine(CommandContext context) {
+    public static CommandLine commandLine(CommandContext context) {
         return commandLine(context, new String[] {"--help"});
     }
 

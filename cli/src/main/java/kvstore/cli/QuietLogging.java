@@ -11,10 +11,9 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
-import kvstore.cli.server.JsonLog;
+import kvstore.base.Reasons;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Failures;
-import kvstore.io.Reasons;
 import kvstore.net.Audit;
 
 /**

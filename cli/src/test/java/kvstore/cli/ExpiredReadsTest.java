@@ -10,7 +10,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TimeSource;
-import kvstore.directory.ClockReset;
+import kvstore.clock.ClockReset;
 import kvstore.io.RealDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -67,7 +67,7 @@ public final class Run {
     }
 
     /** Returns the output of a command that may still be running in another thread. */
-    String outputSoFar() {
+    public String outputSoFar() {
         return out.toString(StandardCharsets.UTF_8);
     }
 

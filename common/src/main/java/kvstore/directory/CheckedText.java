@@ -21,7 +21,7 @@ import kvstore.io.ReadFile;
  */
 public final class CheckedText {
     /** Matches a file's first word. A relocated copy of release 0.3.0 wrote its own package name there. */
-    static final String PRODUCT = "[\\w.$]+";
+    public static final String PRODUCT = "[\\w.$]+";
 
     private static final String LABEL = "crc32c ";
     private static final Pattern TEXT = Pattern.compile("(.*\n)" + LABEL + "(0x[0-9A-F]{8})\n", Pattern.DOTALL);

@@ -27,8 +27,8 @@ import kvstore.io.ProductName;
  * @param lagMillis the machine's time minus the store's, after a step forward
  * @param leadMillis the greatest lag that versions were derived with
  */
-record ClockFile(long millis, long aheadMillis, long lagMillis, long leadMillis) {
-    static final ClockFile NONE = new ClockFile(0, 0, 0, 0);
+public record ClockFile(long millis, long aheadMillis, long lagMillis, long leadMillis) {
+    public static final ClockFile NONE = new ClockFile(0, 0, 0, 0);
 
     private static final int FORMAT_VERSION = 2;
     private static final int MAX_BYTES = 256;
@@ -37,7 +37,7 @@ record ClockFile(long millis, long aheadMillis, long lagMillis, long leadMillis)
             + "(?: lag ([0-9]{1,18})(?: lead ([0-9]{1,18}))?)?\n");
 
     /** Reads the file. Returns a bound of 0 if the file does not exist. */
-    static ClockFile read(Disk disk, Path file) throws IOException {
+    public static ClockFile read(Disk disk, Path file) throws IOException {
         if (!disk.exists(file)) {
             return NONE;
         }
@@ -53,11 +53,11 @@ record ClockFile(long millis, long aheadMillis, long lagMillis, long leadMillis)
     }
 
     /** Returns whether the file records a step forward, and so needs format 2. */
-    boolean hasStep() {
+    public boolean hasStep() {
         return lagMillis != 0 || leadMillis != 0;
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         return CheckedText.encode(ProductName.VALUE + " clock format " + (hasStep() ? 2 : 1) + "\ntime " + millis
                 + " ahead " + aheadMillis + (hasStep() ? " lag " + lagMillis : "")
                 + (leadMillis == 0 ? "" : " lead " + leadMillis) + "\n");

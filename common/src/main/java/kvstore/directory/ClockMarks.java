@@ -25,20 +25,20 @@ public final class ClockMarks {
         return options.withTimeSource(new Marking(options.timeSource(), options.disk(), directory));
     }
 
-    static List<String> names(Disk disk, Path directory) throws IOException {
+    public static List<String> names(Disk disk, Path directory) throws IOException {
         return disk.list(directory).stream()
                 .filter(name -> name.startsWith(PREFIX) && NAME.matcher(name).matches())
                 .toList();
     }
 
-    static void delete(Disk disk, Path directory, List<String> marks) throws IOException {
+    public static void delete(Disk disk, Path directory, List<String> marks) throws IOException {
         for (String mark : marks) {
             disk.delete(directory.resolve(mark));
         }
     }
 
     /** Returns the file with a bound that is at least as high as each of the marks. */
-    static ClockFile raise(ClockFile file, List<String> marks) {
+    public static ClockFile raise(ClockFile file, List<String> marks) {
         long highest = 0;
         for (String mark : marks) {
             highest = Math.max(highest, Long.parseLong(mark.substring(PREFIX.length())));
@@ -47,8 +47,8 @@ public final class ClockMarks {
     }
 
     /** The clocks of a reader, with the real disk, which the engine of a read-only store does not have. */
-    record Marking(TimeSource source, Disk disk, Path directory) implements TimeSource {
-        void mark(long boundMillis) throws IOException {
+    public record Marking(TimeSource source, Disk disk, Path directory) implements TimeSource {
+        public void mark(long boundMillis) throws IOException {
             try {
                 disk.create(directory.resolve(PREFIX + boundMillis)).close();
             } catch (FileAlreadyExistsException e) {

@@ -108,7 +108,7 @@ public final class DataDirectory implements Closeable {
     }
 
     /** Marks a copy of this directory as belonging to the engine. */
-    void claimCopy(Path copy, String engine) throws IOException {
+    public void claimCopy(Path copy, String engine) throws IOException {
         if (disk.exists(file(FileNames.CLOCK))) {
             disk.copy(file(FileNames.CLOCK), copy.resolve(FileNames.CLOCK));
         }

@@ -17,7 +17,7 @@ public final class FileNames {
     /** The active write-ahead log. */
     public static final String LOG = "wal.log";
 
-    /** Records which operations and tables must exist; see {@link Inventory}. */
+    /** Records which operations and tables must exist; see {@code Inventory}. */
     public static final String INVENTORY = "INVENTORY";
 
     /** Records the time up to which entries may have expired. */

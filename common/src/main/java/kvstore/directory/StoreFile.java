@@ -16,7 +16,7 @@ import kvstore.io.ProductName;
  * crc32c 0x1A2B3C4D        of the first line, its end included
  * </pre>
  */
-record StoreFile(String engine, int format) {
+public record StoreFile(String engine, int format) {
     static final int FIRST_FORMAT = 1;
 
     /**
@@ -51,7 +51,7 @@ record StoreFile(String engine, int format) {
         return CheckedText.encode(ProductName.VALUE + " " + engine + " format " + format + "\n");
     }
 
-    static StoreFile read(Disk disk, Path file) throws IOException {
+    public static StoreFile read(Disk disk, Path file) throws IOException {
         Matcher line = CheckedText.parts(
                 file,
                 CheckedText.read(disk, file, MAX_BYTES),

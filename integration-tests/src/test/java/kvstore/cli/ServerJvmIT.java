@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.admin.cluster.NodeProcesses;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.Project;
 import org.junit.jupiter.api.Test;

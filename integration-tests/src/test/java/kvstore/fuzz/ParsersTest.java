@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
-import kvstore.cli.inspect.FileKind;
+import kvstore.admin.inspect.FileKind;
 import kvstore.cli.shell.LineSource;
 import kvstore.cli.shell.PipedLines;
 import kvstore.cli.shell.Session;

@@ -18,7 +18,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
-import kvstore.cli.inspect.FileKind;
+import kvstore.admin.inspect.FileKind;
 import kvstore.directory.FileNames;
 import kvstore.fields.Verdict;
 import kvstore.io.AppendFile;

@@ -78,7 +78,7 @@ class LayersIT {
             .optionalLayer("course")
             .definedBy("kvstore.course..")
             .optionalLayer("cli")
-            .definedBy("kvstore.cli..")
+            .definedBy("kvstore.cli..", "kvstore.admin..")
             .optionalLayer("benchmarks")
             .definedBy("kvstore.bench..")
             .optionalLayer("lab")
@@ -137,7 +137,7 @@ class LayersIT {
             .layer("txn")
             .definedBy("kvstore.txn..")
             .layer("directory")
-            .definedBy("kvstore.directory..")
+            .definedBy("kvstore.directory..", "kvstore.files..", "kvstore.clock..")
             .layer("fields")
             .definedBy("kvstore.fields..")
             .layer("api")
@@ -145,7 +145,7 @@ class LayersIT {
             .layer("linearizable")
             .definedBy("kvstore.linearizable..")
             .layer("io")
-            .definedBy("kvstore.io..")
+            .definedBy("kvstore.io..", "kvstore.base..")
             .layer("codec")
             .definedBy("kvstore.codec..")
             // The teaching gRPC service implements the generated protocol, and uses nothing else of "net".
@@ -170,7 +170,7 @@ class LayersIT {
             .whereLayer("site")
             .mayOnlyBeAccessedByLayers("course")
             .whereLayer("site")
-            .mayOnlyAccessLayers("codec")
+            .mayOnlyAccessLayers("io")
             .whereLayer("etcd")
             .mayOnlyBeAccessedByLayers("cli", "course")
             .whereLayer("etcd")
@@ -294,7 +294,7 @@ class LayersIT {
 
     @ArchTest
     static void thePartsOfTheNetworkUseOnlyEarlierOnes(JavaClasses classes) {
-        checkOrder(classes, "kvstore.net.", "link", "client", "watches", "store", "server", "resp", "redis");
+        checkOrder(classes, "kvstore.net.", "link", "client", "http", "watches", "store", "server", "resp", "redis");
     }
 
     @ArchTest
@@ -338,7 +338,8 @@ class LayersIT {
     @ArchTest
     static final ArchRule onlyTheEdgeOpensConnections = noClasses()
             .that()
-            .resideOutsideOfPackages("kvstore.net.link", "kvstore.ports") // kvstore.ports is test support
+            .resideOutsideOfPackages(
+                    "kvstore.net.link", "kvstore.net.http", "kvstore.ports") // kvstore.ports is test support
             .and()
             // The learner's own sockets, on loopback only.
             .resideOutsideOfPackages("kvstore.simple.server", "kvstore.simple.raft", "kvstore.simple.operations")
@@ -420,7 +421,9 @@ class LayersIT {
             .that()
             .resideOutsideOfPackages(
                     "kvstore.io",
+                    "kvstore.base", // scratch directories
                     "kvstore.cli..",
+                    "kvstore.admin..",
                     "kvstore.course..",
                     "kvstore.bench..",
                     "kvstore.site..",
@@ -445,6 +448,7 @@ class LayersIT {
             .that()
             .resideOutsideOfPackages(
                     "kvstore.cli..",
+                    "kvstore.admin..",
                     "kvstore.course..",
                     "kvstore.bench..",
                     "kvstore.fork",

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 
 /**
  * The nodes of a {@link ProcessCluster} as the operating system sees them, by number: directories, processes and logs.

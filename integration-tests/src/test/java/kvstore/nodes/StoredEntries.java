@@ -14,7 +14,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.io.RealDisk;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.nodes.ProcessCluster;

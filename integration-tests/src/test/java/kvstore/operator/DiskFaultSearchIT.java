@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 import kvstore.realworld.Totals;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;

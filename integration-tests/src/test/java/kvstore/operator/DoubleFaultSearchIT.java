@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 import kvstore.operator.DoubleFaultTrial.Scenario;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.nodes.ProcessCluster;
 
 /**

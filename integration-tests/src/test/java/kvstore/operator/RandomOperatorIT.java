@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 import kvstore.realworld.Totals;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;

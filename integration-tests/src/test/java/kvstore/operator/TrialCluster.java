@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;

@@ -27,7 +27,7 @@ import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Member;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import kvstore.StoreOptions;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.nodes.ProcessCluster;

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.nodes.NodeNetwork;
 import kvstore.nodes.ProcessCluster;
 import kvstore.nodes.Signals;

@@ -2,7 +2,7 @@ package kvstore.outages;
 
 import java.io.IOException;
 import java.util.List;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.nodes.NodeNetwork;
 import kvstore.nodes.ProcessCluster;
 import kvstore.nodes.Signals;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.nodes.ProcessCluster;
 
 /** Outages in as quick a succession as a cluster can tolerate. Half hit the leader, and half another node. */

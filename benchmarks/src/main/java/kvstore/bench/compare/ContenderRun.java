@@ -16,14 +16,14 @@ import java.util.function.LongSupplier;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
+import kvstore.base.FileTree;
 import kvstore.bench.store.Subject;
 import kvstore.bench.workload.ReferenceModel;
 import kvstore.bench.workload.Workload;
 import kvstore.bench.workload.WorkloadRunner;
 import kvstore.bench.workload.WorkloadRunner.Outcome;
 import kvstore.directory.FileNames;
-import kvstore.directory.ObservedDisk;
-import kvstore.io.FileTree;
+import kvstore.files.ObservedDisk;
 
 /** A new store of one contender, on which workloads run in sequence, each after background work has finished. */
 final class ContenderRun implements Closeable {

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import kvstore.ForwardingStore;
 import kvstore.KeyValueStore;
+import kvstore.base.FileTree;
 import kvstore.bench.store.Subject;
 import kvstore.bench.workload.Workload;
-import kvstore.directory.DiskActivity;
-import kvstore.directory.ObservedDisk;
 import kvstore.explain.Action;
 import kvstore.explain.Step;
 import kvstore.explain.Trace;
-import kvstore.io.FileTree;
+import kvstore.files.DiskActivity;
+import kvstore.files.ObservedDisk;
 
 /**
  * Counts a store's I/O at the {@code Disk}, so that the engine needs no instrumentation.

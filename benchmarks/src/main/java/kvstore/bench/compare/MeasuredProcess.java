@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import kvstore.base.FileTree;
 import kvstore.bench.compare.Comparison.Preparation;
 import kvstore.bench.compare.ComparisonResult.Run;
 import kvstore.bench.process.ChildSession;
@@ -14,7 +15,6 @@ import kvstore.bench.process.Measurements;
 import kvstore.bench.process.MemoryWatch;
 import kvstore.bench.report.Json;
 import kvstore.bench.workload.Workload;
-import kvstore.io.FileTree;
 
 /** Measures one contender, usually in a child process that lives for the whole comparison. */
 public final class MeasuredProcess implements Comparison.Measurer {

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import kvstore.base.FileTree;
 import kvstore.bench.process.ChildJob;
 import kvstore.bench.process.Measurements;
 import kvstore.bench.process.MemoryWatch;
@@ -17,7 +18,6 @@ import kvstore.bench.workload.Workload;
 import kvstore.bench.workload.WorkloadRunner;
 import kvstore.bench.workload.WorkloadRunner.Limit;
 import kvstore.io.Closing;
-import kvstore.io.FileTree;
 
 /** The child process for one store at one step. It warms up, fills the store, reads it and prints the results. */
 final class GrowthWorker {

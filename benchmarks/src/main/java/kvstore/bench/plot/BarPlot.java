@@ -2,7 +2,7 @@ package kvstore.bench.plot;
 
 import java.util.List;
 import java.util.Locale;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /**
  * A horizontal bar chart with error bars from the worst round to the best. The enclosing page must define the CSS

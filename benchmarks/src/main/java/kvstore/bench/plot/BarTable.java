@@ -2,7 +2,7 @@ package kvstore.bench.plot;
 
 import java.util.List;
 import java.util.Locale;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /**
  * A table of bars, with a row per contender and a column per metric. Each column has its own scale.

@@ -2,7 +2,7 @@ package kvstore.bench.plot;
 
 import java.util.List;
 import java.util.Locale;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /** The legend of a line plot. Each series has a color and, for color-blind readers, a dash pattern. */
 public record Legend(List<String> names) {

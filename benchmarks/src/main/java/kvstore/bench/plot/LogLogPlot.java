@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.DoubleFunction;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /**
  * A log-log line plot. Power laws appear as straight lines, which makes changes in scaling visible.

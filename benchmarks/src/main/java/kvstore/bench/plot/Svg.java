@@ -1,7 +1,7 @@
 package kvstore.bench.plot;
 
 import java.util.Locale;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /** Helpers that format SVG elements. */
 final class Svg {

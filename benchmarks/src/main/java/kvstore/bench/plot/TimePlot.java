@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /**
  * A plot of throughput over time, with lanes of concurrent events below it.

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import kvstore.io.FileTree;
-import kvstore.io.OwnerMark;
+import kvstore.base.FileTree;
+import kvstore.base.OwnerMark;
 import org.jspecify.annotations.Nullable;
 
 /**

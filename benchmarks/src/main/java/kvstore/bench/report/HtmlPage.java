@@ -2,7 +2,7 @@ package kvstore.bench.report;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /** A self-contained HTML page without scripts or external fonts. It follows the reader's dark mode preference. */
 public final class HtmlPage implements Page {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kvstore.base.FileTree;
 import kvstore.bench.process.ChildJob;
 import kvstore.bench.process.ChildJvm;
 import kvstore.bench.process.Measurements;
@@ -19,7 +20,6 @@ import kvstore.bench.workload.Workload;
 import kvstore.bench.workload.WorkloadRunner;
 import kvstore.bench.workload.WorkloadRunner.Limit;
 import kvstore.bench.workload.WorkloadRunner.Outcome;
-import kvstore.io.FileTree;
 
 /** The child process for one store in one round. It runs the workloads and prints the results. */
 public final class Worker {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import kvstore.KeyValueStore;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 import org.jspecify.annotations.Nullable;
 
 /** An open store under benchmark. Implementations must be thread-safe. */

@@ -3,7 +3,7 @@ package kvstore.bench.workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 
 /**
  * Waits for a store to become idle after a write workload. Flushes and compactions are considered finished when the

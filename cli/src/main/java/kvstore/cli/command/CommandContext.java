@@ -95,7 +95,9 @@ public final class CommandContext {
     /** A learner's engine is not read, because its get may be unfinished. */
     private KeyValueStore requireWhole(KeyValueStore store) throws IOException {
         try {
-            if (flags.server().isEmpty() && !flags.mine && ShardedStore.sharing(ObservedEngine.unobserved(store)).isPresent()) {
+            if (flags.server().isEmpty()
+                    && !flags.mine
+                    && ShardedStore.sharing(ObservedEngine.unobserved(store)).isPresent()) {
                 throw new IllegalArgumentException(flags.directoryPath() + " holds only one shard; serve it, and use"
                         + " --sharded --connect with all servers, or add --per-server to scan, count or export it");
             }

@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kvstore.io.OwnerMark;
+import kvstore.base.OwnerMark;
 
 /**
  * A private temporary directory for one backup, restore, recovery or check. It is deleted on close; if the process is

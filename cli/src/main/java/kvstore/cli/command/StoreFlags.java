@@ -248,11 +248,10 @@ public final class StoreFlags {
     public void warnOfExpiry(Login login) {
         Optional<Certificates> certificates = login.encryption().certificates();
         if (certificates.isPresent() && !hasWarnedOfExpiry) {
-            ExpiryWarnings.ofAdminCertificate(certificates.get(), Instant.now())
-                    .ifPresent(warning -> {
-                        environment.err().println("kv: " + Escaping.visible(warning));
-                        hasWarnedOfExpiry = true;
-                    });
+            ExpiryWarnings.ofAdminCertificate(certificates.get(), Instant.now()).ifPresent(warning -> {
+                environment.err().println("kv: " + Escaping.visible(warning));
+                hasWarnedOfExpiry = true;
+            });
         }
     }
 

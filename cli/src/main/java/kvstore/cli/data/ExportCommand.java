@@ -79,7 +79,8 @@ public final class ExportCommand extends Subcommand {
     private void requireNoEtcd() throws IOException {
         EtcdProbe probe = ServiceLoader.load(EtcdProbe.class).findFirst().orElseThrow();
         try {
-            if (probe.hasEtcd(context.flags().server().orElseThrow(), context.flags().login())) {
+            if (probe.hasEtcd(
+                    context.flags().server().orElseThrow(), context.flags().login())) {
                 throw new IllegalArgumentException("this cluster has the etcd API, whose keys an export would omit;"
                         + " 'kv backup' copies everything, and --without-etcd exports the other keys");
             }

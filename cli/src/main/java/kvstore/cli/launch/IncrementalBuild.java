@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 
 /**
  * The incremental build of both launchers: rebuilds the changed modules with Maven, and patches their packages into the

@@ -7,7 +7,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.VerifyReport;
-import kvstore.directory.ObservedDisk;
+import kvstore.files.ObservedDisk;
 
 /**
  * An engine whose stores are observed at the disk.

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import kvstore.StoreStats;
-import kvstore.directory.DiskActivity;
-import kvstore.directory.DiskActivity.FileUse;
 import kvstore.directory.FileNames;
 import kvstore.explain.Action;
 import kvstore.explain.Explanation;
@@ -15,6 +13,8 @@ import kvstore.explain.Outcome;
 import kvstore.explain.Place;
 import kvstore.explain.Step;
 import kvstore.explain.Step.Count;
+import kvstore.files.DiskActivity;
+import kvstore.files.DiskActivity.FileUse;
 import kvstore.watch.StorePicture;
 
 /** Explains an operation by its I/O: a step for each use of a file, and a last one for the remaining time. */

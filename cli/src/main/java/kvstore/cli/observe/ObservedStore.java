@@ -11,13 +11,13 @@ import kvstore.KeyValueStore;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
 import kvstore.cli.store.TransparentStore;
-import kvstore.directory.DiskActivity;
-import kvstore.directory.DiskCounts;
-import kvstore.directory.ObservedDisk;
-import kvstore.directory.ObservedDisk.Work;
 import kvstore.explain.Action;
 import kvstore.explain.Outcome;
 import kvstore.explain.Trace;
+import kvstore.files.DiskActivity;
+import kvstore.files.DiskCounts;
+import kvstore.files.ObservedDisk;
+import kvstore.files.ObservedDisk.Work;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,9 @@ package kvstore.cli.store;
 import java.io.IOException;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
-import kvstore.net.link.Features;
 import kvstore.explain.Trace;
 import kvstore.net.KvClient;
+import kvstore.net.link.Features;
 import kvstore.sharded.ShardedStore;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.WrongEngineException;
-import kvstore.io.Reasons;
+import kvstore.base.Reasons;
 
 /** Maps an exception to a one-line message with a suggested action, and to an exit status. */
 public final class Failures {

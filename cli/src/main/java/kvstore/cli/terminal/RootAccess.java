@@ -23,8 +23,7 @@ import kvstore.io.RealDisk;
  */
 public final class RootAccess {
     /** The entries that identify a store, a node or a CA. */
-    private static final Set<String> MARKERS =
-            Set.of(FileNames.STORE, "NODE", FileNames.LOCK, "authority");
+    private static final Set<String> MARKERS = Set.of(FileNames.STORE, "NODE", FileNames.LOCK, "authority");
 
     private static final int ROOT = 0;
 

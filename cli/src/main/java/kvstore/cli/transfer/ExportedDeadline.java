@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import kvstore.Cursor;
-import kvstore.directory.ClockReset;
+import kvstore.clock.ClockReset;
 
 /**
  * Converts deadlines from a store's clock, which may be ahead or on another machine, to this machine's. Otherwise,

@@ -2,7 +2,7 @@ package kvstore.site;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /** Syntax highlighter for Java. Marks up comments, literals, annotations and keywords in HTML. */
 final class JavaHighlighter {

@@ -1,7 +1,7 @@
 package kvstore.site;
 
 import java.util.Map;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 import org.jspecify.annotations.Nullable;
 
 /** The template shared by all pages: header, search box, table of contents, and previous and next links. */

@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /** Renders directory listings, and source files with linkable line numbers such as {@code #L12}. */
 final class SourcePage {

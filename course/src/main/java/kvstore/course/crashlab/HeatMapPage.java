@@ -2,7 +2,7 @@ package kvstore.course.crashlab;
 
 import java.util.List;
 import java.util.Locale;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 import kvstore.lab.HeatMap;
 import kvstore.lab.Outcome;
 import kvstore.lab.Results;

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import kvstore.cli.cluster.NodePorts;
+import kvstore.admin.cluster.NodePorts;
 import kvstore.cli.terminal.Environment;
 import kvstore.course.launch.Deployment;
 import kvstore.course.launch.Program;

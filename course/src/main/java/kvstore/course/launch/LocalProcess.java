@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.admin.cluster.NodeProcesses;
 import kvstore.course.learn.Watchdog;
 import kvstore.course.standalone.ServiceProcess;
 import kvstore.directory.FileNames;

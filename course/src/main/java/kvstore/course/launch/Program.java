@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.admin.cluster.NodeProcesses;
 import kvstore.cli.terminal.Environment;
 import kvstore.course.learn.StudentCode;
 import kvstore.course.learn.Watchdog;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 
 /** The POM and the README of an export. In their templates, {@code {{name}}} is a variable. */
 final class ExportProject {

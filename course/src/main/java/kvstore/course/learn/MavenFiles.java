@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.base.Html;
 import kvstore.cli.terminal.AtomicFile;
-import kvstore.codec.Html;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the Maven files of a working copy. They refer to the repository's other modules by relative path. */

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import kvstore.cli.cluster.ClusterPicture;
+import kvstore.admin.cluster.ClusterPicture;
 import kvstore.cli.terminal.Failures;
 import org.jspecify.annotations.Nullable;
 

@@ -3,8 +3,8 @@ package kvstore.course.live;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.cli.cluster.ClusterPicture;
-import kvstore.cli.cluster.ConnectedNodes;
+import kvstore.admin.cluster.ClusterPicture;
+import kvstore.admin.cluster.ConnectedNodes;
 import kvstore.net.Login;
 
 /**

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import kvstore.base.OwnerMark;
 import kvstore.directory.DataDirectory;
-import kvstore.io.OwnerMark;
 import kvstore.io.RealDisk;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import com.google.gson.Gson;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 import kvstore.course.page.Page;
 import kvstore.raft.trace.RunTrace;
 import kvstore.raft.trace.Variant;

@@ -3,7 +3,7 @@ package kvstore.course.simulate;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import kvstore.codec.Html;
+import kvstore.base.Html;
 import kvstore.course.page.Page;
 import kvstore.simulate.Amplification;
 import kvstore.simulate.History;

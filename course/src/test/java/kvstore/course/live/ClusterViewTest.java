@@ -10,7 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import kvstore.cli.cluster.ClusterPicture;
+import kvstore.admin.cluster.ClusterPicture;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

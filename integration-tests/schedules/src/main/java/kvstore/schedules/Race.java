@@ -24,7 +24,7 @@ record Race(
         @Nullable PlantedRace wrapper) implements Mutation {
     private static final String LSM = "store/lsm/src/main/java/kvstore/lsm/";
     private static final String MAP = "store/wal/src/main/java/kvstore/map/";
-    private static final String NET = "store/net/src/main/java/kvstore/net/";
+    private static final String NET = "store/server/src/main/java/kvstore/net/";
 
     /** The names of all races, for the help. */
     static final class Names implements Iterable<String> {

@@ -1,23 +1,24 @@
-package kvstore.cli.server;
+package kvstore.admin;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import kvstore.admin.backup.BackupCommand;
+import kvstore.admin.backup.RestoreCommand;
+import kvstore.admin.cluster.command.ClusterCommand;
+import kvstore.admin.doctor.DoctorCommand;
+import kvstore.admin.etcd.EtcdCommand;
+import kvstore.admin.inspect.InspectCommand;
+import kvstore.admin.node.NodeCommand;
+import kvstore.admin.replication.FollowCommand;
+import kvstore.admin.replication.PromoteCommand;
+import kvstore.admin.security.CertsCommand;
+import kvstore.admin.security.UsersCommand;
+import kvstore.admin.server.ServeCommand;
+import kvstore.admin.service.ServiceCommand;
+import kvstore.admin.shards.ShardsCommand;
 import kvstore.cli.CommandSet;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.backup.BackupCommand;
-import kvstore.cli.backup.RestoreCommand;
-import kvstore.cli.cluster.admin.ClusterCommand;
-import kvstore.cli.doctor.DoctorCommand;
-import kvstore.cli.etcd.EtcdCommand;
-import kvstore.cli.inspect.InspectCommand;
-import kvstore.cli.node.NodeCommand;
-import kvstore.cli.replication.FollowCommand;
-import kvstore.cli.replication.PromoteCommand;
-import kvstore.cli.security.CertsCommand;
-import kvstore.cli.security.UsersCommand;
-import kvstore.cli.service.ServiceCommand;
-import kvstore.cli.shards.ShardsCommand;
 
 /** Registers the commands that run, examine and administer servers and clusters. */
 public final class AdminCommands implements CommandSet {

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.members.BindAddress;

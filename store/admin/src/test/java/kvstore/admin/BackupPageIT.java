@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.v1.Member;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,9 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kvstore.cli.cluster.LocalCluster;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.admin.cluster.LocalCluster;
+import kvstore.admin.cluster.NodeProcesses;
+import kvstore.cli.Run;
 import kvstore.cli.terminal.Environment.Terminals;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +18,7 @@ import java.util.logging.StreamHandler;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.LogEntry;

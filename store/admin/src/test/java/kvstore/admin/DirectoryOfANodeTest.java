@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import kvstore.cli.Run;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +16,7 @@ import java.util.Arrays;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
 import kvstore.etcd.mvcc.MvccKeys;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.v1.Member;
 import kvstore.etcd.server.EtcdServer;

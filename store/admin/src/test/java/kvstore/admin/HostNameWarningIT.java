@@ -1,10 +1,11 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kvstore.cli.Main;
 import kvstore.net.Address;
 import kvstore.ports.FreePorts;
 import kvstore.programs.ChildProcess;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.simple.leveled.SimpleLeveledEngine;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -15,7 +15,9 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
+import kvstore.cli.Main;
+import kvstore.cli.Run;
 import kvstore.ports.FreePorts;
 import kvstore.waiting.Eventually;
 

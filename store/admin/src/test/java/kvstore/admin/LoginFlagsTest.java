@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.PersistentOption;
+import kvstore.cli.JsonLog;
+import kvstore.cli.Run;
 import kvstore.cli.command.DefaultPort;
-import kvstore.cli.server.JsonLog;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.net.Audit;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kvstore.cli.Run;
 import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.PersistentOption;
+import kvstore.cli.JsonLog;
+import kvstore.cli.Kv;
+import kvstore.cli.Run;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.server.JsonLog;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.cli.terminal.ExitStatus;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +19,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import kvstore.cli.Main;
+import kvstore.cli.Run;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.net.Address;
 import kvstore.net.Login;

@@ -1,6 +1,6 @@
-package kvstore.cli;
+package kvstore.admin;
 
-import static kvstore.cli.ReleasedRangesAndEtcdTest.etcdKeys;
+import static kvstore.admin.ReleasedRangesAndEtcdTest.etcdKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

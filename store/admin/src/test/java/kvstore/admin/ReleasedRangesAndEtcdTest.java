@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +18,7 @@ import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreTransaction;
+import kvstore.cli.Run;
 import kvstore.cluster.node.StoppedNode;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;

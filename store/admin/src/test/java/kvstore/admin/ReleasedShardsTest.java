@@ -1,7 +1,7 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static kvstore.cli.ReleasedRangesAndEtcdTest.etcdKeys;
+import static kvstore.admin.ReleasedRangesAndEtcdTest.etcdKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +14,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.cluster.node.StoppedNode;
 import kvstore.cluster.state.Settings;
 import kvstore.io.RealDisk;

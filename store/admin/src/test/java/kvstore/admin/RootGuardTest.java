@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.stream.Stream;
+import kvstore.cli.Main;
+import kvstore.cli.Run;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.ports.FreePorts;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kvstore.cli.Run;
 import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.io.OperatingSystem;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import kvstore.cli.cluster.ClusterBootstrap;
-import kvstore.cli.cluster.NodeProcesses;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.ClusterBootstrap;
+import kvstore.admin.cluster.NodeProcesses;
+import kvstore.admin.cluster.PersistentOption;
+import kvstore.admin.server.HangupHandler;
+import kvstore.admin.server.ServerFlags;
+import kvstore.cli.Run;
 import kvstore.cli.launch.Launcher;
-import kvstore.cli.server.HangupHandler;
-import kvstore.cli.server.ServerFlags;
 import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.v1.Member;

@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.KvServer;
 import kvstore.net.ServedStore;

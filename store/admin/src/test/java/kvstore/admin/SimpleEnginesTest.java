@@ -1,10 +1,11 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
 import kvstore.own.lsm.OwnLsmEngine;

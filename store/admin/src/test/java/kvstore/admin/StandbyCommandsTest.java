@@ -1,4 +1,4 @@
-package kvstore.cli;
+package kvstore.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.cli.Run;
 import kvstore.net.KvServer;
 import kvstore.net.ServedStore;
 import kvstore.replication.LeaderOptions;

@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;

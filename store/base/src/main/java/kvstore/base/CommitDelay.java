@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;

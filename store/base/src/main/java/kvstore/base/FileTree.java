@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import kvstore.io.Disk;
 import org.jspecify.annotations.Nullable;
 
 /** Recursive operations on directories of the real file system, for tools. A store uses its {@link Disk} instead. */

@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import jdk.jfr.FlightRecorder;
 

@@ -1,4 +1,4 @@
-package kvstore.codec;
+package kvstore.base;
 
 /** The skeleton of self-contained HTML pages, and text escaping for HTML, SVG and other XML. */
 public final class Html {

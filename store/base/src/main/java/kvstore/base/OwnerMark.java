@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import kvstore.io.Closing;
 
 /**
  * A lock file that marks a temporary directory as in use, to distinguish it from directories left behind by killed

@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import java.lang.ref.WeakReference;
 import java.util.function.Supplier;

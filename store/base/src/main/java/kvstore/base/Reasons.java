@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import java.util.Locale;
 import java.util.regex.Pattern;

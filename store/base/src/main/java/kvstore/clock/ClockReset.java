@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.clock;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +15,9 @@ import kvstore.StoreOptions;
 import kvstore.TimeSource;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
+import kvstore.directory.ClockFile;
+import kvstore.directory.ClockMarks;
+import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 
 /**

@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.clock;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -7,6 +7,7 @@ import java.time.Instant;
 import kvstore.TimeSource;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.Operations;
+import kvstore.directory.DataDirectory;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 

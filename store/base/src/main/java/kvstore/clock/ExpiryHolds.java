@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.clock;
 
 import java.util.PriorityQueue;
 import java.util.Queue;

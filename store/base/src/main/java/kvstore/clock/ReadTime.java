@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.clock;
 
 import java.time.Duration;
 import java.time.Instant;

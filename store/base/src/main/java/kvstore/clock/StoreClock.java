@@ -1,10 +1,14 @@
-package kvstore.directory;
+package kvstore.clock;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kvstore.TimeSource;
+import kvstore.directory.ClockFile;
+import kvstore.directory.ClockMarks;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
 
 /**
  * The monotonic clock by which a store's keys expire. It follows the machine's clock, but not its steps in either

@@ -1,9 +1,11 @@
-package kvstore.directory;
+package kvstore.files;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 
 /**

@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.files;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

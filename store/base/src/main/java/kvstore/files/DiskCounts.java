@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.files;
 
 /**
  * The totals of an {@link ObservedDisk}.

@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.files;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
+import kvstore.directory.CheckedText;
+import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 import kvstore.io.ProductName;
 import kvstore.io.ReadFile;

@@ -1,10 +1,12 @@
-package kvstore.directory;
+package kvstore.files;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kvstore.directory.Inventory.TableSeal;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
+import kvstore.files.Inventory.TableSeal;
 import kvstore.io.Disk;
 
 /**

@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.files;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,8 +10,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongFunction;
-import kvstore.directory.DiskActivity.Change;
-import kvstore.directory.DiskActivity.FileUse;
+import kvstore.directory.FileNames;
+import kvstore.files.DiskActivity.Change;
+import kvstore.files.DiskActivity.FileUse;
 import kvstore.io.AppendFile;
 import kvstore.io.Disk;
 import kvstore.io.ForwardingDisk;

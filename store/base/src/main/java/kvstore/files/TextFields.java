@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.files;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +7,8 @@ import java.time.Instant;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
+import kvstore.directory.ClockFile;
+import kvstore.directory.StoreFile;
 import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
 import kvstore.fields.FieldType;

@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

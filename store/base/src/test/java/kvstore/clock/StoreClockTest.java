@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.clock;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
+import kvstore.directory.ClockFile;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
 import kvstore.io.AppendFile;
 import kvstore.io.sim.CrashState;
 import kvstore.io.sim.SimulatedDisk;

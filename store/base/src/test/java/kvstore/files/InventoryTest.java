@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.files;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +12,9 @@ import java.util.List;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
-import kvstore.directory.Inventory.TableSeal;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
+import kvstore.files.Inventory.TableSeal;
 import kvstore.io.AppendFile;
 import kvstore.io.sim.SimulatedDisk;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import kvstore.directory.DiskActivity.Change;
-import kvstore.directory.DiskActivity.FileUse;
+import kvstore.directory.FileNames;
+import kvstore.files.DiskActivity.Change;
+import kvstore.files.DiskActivity.FileUse;
 import kvstore.io.AppendFile;
 import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;

@@ -19,7 +19,7 @@ import kvstore.net.v1.WatchRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backend of a gRPC server ({@link KvServer}) or a Redis protocol server: a local store, or one node of a cluster.
+ * The backend of a gRPC server ({@code KvServer}) or a Redis protocol server: a local store, or one node of a cluster.
  * The server itself manages connections, snapshots and scans.
  *
  * <p><b>Redis commands</b> are built from these requests:

@@ -1,6 +1,6 @@
 /**
- * The public networking API: {@link kvstore.net.KvClient} is the client, {@link kvstore.net.KvServer} the server, and
- * {@link kvstore.net.StoreService} the server's backend. {@link kvstore.net.ServedStore} implements that backend for a
+ * The public networking API: {@link kvstore.net.KvClient} is the client, {@code KvServer} the server, and
+ * {@link kvstore.net.StoreService} the server's backend. {@code ServedStore} implements that backend for a
  * local store.
  *
  * <p>The packages {@code link}, {@code client}, {@code server}, {@code store} and {@code watches} hold the

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import kvstore.KeyRange;
+import kvstore.clock.ReadTime;
 import kvstore.codec.ExpiringValue;
 import kvstore.compaction.Compaction;
 import kvstore.compaction.CompactionPicker;
 import kvstore.compaction.Levels;
 import kvstore.compaction.TableInfo;
-import kvstore.directory.ReadTime;
 import kvstore.table.BlockTable;
 
 /**

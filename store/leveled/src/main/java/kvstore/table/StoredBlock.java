@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import kvstore.Compression;
 import kvstore.CorruptionException;
+import kvstore.base.PerThread;
 import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
 import kvstore.compress.BlockCodec;
-import kvstore.io.PerThread;
 
 /**
  * Reads, verifies and decompresses blocks.

@@ -16,7 +16,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
-import kvstore.io.BackgroundWork;
+import kvstore.base.BackgroundWork;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
 import kvstore.watch.StoreEvent;

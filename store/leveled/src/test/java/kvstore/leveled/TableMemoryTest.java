@@ -15,7 +15,7 @@ import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreResources;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

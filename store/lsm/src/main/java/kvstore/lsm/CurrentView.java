@@ -5,7 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import kvstore.memtable.Memtable;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import kvstore.Cursor;
 import kvstore.KeyRange;
-import kvstore.directory.ReadTime;
+import kvstore.clock.ReadTime;
 import kvstore.explain.Trace;
 import kvstore.sorted.EntryCursor;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package kvstore.lsm;
 
-import kvstore.directory.Expiry;
-import kvstore.directory.ReadTime;
+import kvstore.clock.Expiry;
+import kvstore.clock.ReadTime;
 
 /**
  * The state that a snapshot or scan reads: a view, a sequence number, and the time at which TTLs are evaluated.

@@ -5,7 +5,7 @@ import java.util.List;
 import kvstore.CorruptionException;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
-import kvstore.directory.Inventory;
+import kvstore.files.Inventory;
 
 /**
  * The table files in a store directory, numbered 0 to <i>count</i> - 1 without gaps.

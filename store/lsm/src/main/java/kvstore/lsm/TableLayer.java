@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.StoreStats;
+import kvstore.clock.ReadTime;
 import kvstore.directory.DataDirectory;
-import kvstore.directory.ReadTime;
 import kvstore.memtable.Memtable;
 
 /**

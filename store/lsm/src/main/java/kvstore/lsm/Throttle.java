@@ -3,7 +3,7 @@ package kvstore.lsm;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import kvstore.io.FlightRecording;
+import kvstore.base.FlightRecording;
 import kvstore.watch.StoreEvent;
 import kvstore.watch.StoreListener;
 import org.jspecify.annotations.Nullable;

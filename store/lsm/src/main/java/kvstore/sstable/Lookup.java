@@ -2,8 +2,8 @@ package kvstore.sstable;
 
 import java.io.IOException;
 import java.util.Arrays;
+import kvstore.base.PerThread;
 import kvstore.codec.Crc32c;
-import kvstore.io.PerThread;
 import kvstore.sorted.ReadCounts;
 import kvstore.sorted.Tombstone;
 import org.jspecify.annotations.Nullable;

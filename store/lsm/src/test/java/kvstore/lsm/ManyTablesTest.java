@@ -13,7 +13,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
-import kvstore.directory.Inventory;
+import kvstore.files.Inventory;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.waiting.Eventually;
 import kvstore.wal.LogWriter;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import kvstore.net.link.Authentication;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Leases;

@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import kvstore.Cursor;
 import kvstore.KeyRange;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;

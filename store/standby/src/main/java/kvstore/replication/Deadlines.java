@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.OptionalLong;
 import kvstore.KeyValueStore;
+import kvstore.clock.Expiry;
 import kvstore.codec.Operations;
-import kvstore.directory.Expiry;
 import kvstore.txn.Lagged;
 
 /** Converts TTLs to absolute deadlines for a leader's write, because a relative TTL would restart on each standby. */

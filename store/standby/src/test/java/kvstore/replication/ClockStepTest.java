@@ -15,7 +15,7 @@ import kvstore.Reader;
 import kvstore.StorageEngine;
 import kvstore.TimeSource;
 import kvstore.WriteBatch;
-import kvstore.directory.ClockReset;
+import kvstore.clock.ClockReset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import kvstore.KeyRange;
-import kvstore.directory.Expiry;
-import kvstore.directory.ReadTime;
+import kvstore.clock.Expiry;
+import kvstore.clock.ReadTime;
 import kvstore.wal.Committer;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import kvstore.Cursor;
-import kvstore.directory.ReadTime;
+import kvstore.clock.ReadTime;
 import org.jspecify.annotations.Nullable;
 
 /** A cursor over the map at a pinned sequence number. Keys inserted later have no version that old and are skipped. */

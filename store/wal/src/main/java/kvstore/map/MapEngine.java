@@ -11,8 +11,8 @@ import kvstore.VerifyReport;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.ExistingDirectory;
 import kvstore.directory.FileNames;
-import kvstore.directory.Inventory;
 import kvstore.directory.ReadOnlyStore;
+import kvstore.files.Inventory;
 import kvstore.wal.LogVerifier;
 
 /** The week 1 engine: an in-memory sorted map backed by a write-ahead log. */

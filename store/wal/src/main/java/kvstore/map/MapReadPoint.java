@@ -1,7 +1,7 @@
 package kvstore.map;
 
 import java.util.function.Supplier;
-import kvstore.directory.ReadTime;
+import kvstore.clock.ReadTime;
 
 /**
  * The state that a snapshot or scan reads: a pinned sequence number, and the time at which TTLs are evaluated.

@@ -8,7 +8,7 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
-import kvstore.directory.ReadTime;
+import kvstore.clock.ReadTime;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 

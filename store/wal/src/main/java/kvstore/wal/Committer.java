@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import kvstore.base.CommitDelay;
 import kvstore.codec.Operations;
 import kvstore.explain.Explanation;
 import kvstore.explain.Trace;
-import kvstore.io.CommitDelay;
 import org.jspecify.annotations.Nullable;
 
 /**

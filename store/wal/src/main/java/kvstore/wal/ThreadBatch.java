@@ -1,7 +1,7 @@
 package kvstore.wal;
 
 import kvstore.WriteBatch;
-import kvstore.io.PerThread;
+import kvstore.base.PerThread;
 
 /** A reusable thread-local batch, so that a single put or delete allocates nothing. */
 public final class ThreadBatch {

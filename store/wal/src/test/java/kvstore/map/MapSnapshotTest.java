@@ -8,8 +8,8 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
+import kvstore.clock.ReadTime;
 import kvstore.codec.OperationCursor;
-import kvstore.directory.ReadTime;
 import org.junit.jupiter.api.Test;
 
 class MapSnapshotTest {

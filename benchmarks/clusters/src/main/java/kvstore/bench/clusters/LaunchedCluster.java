@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kvstore.admin.cluster.LocalCluster;
+import kvstore.admin.cluster.NodeProcesses;
+import kvstore.base.FileTree;
 import kvstore.bench.process.AtExit;
-import kvstore.cli.cluster.LocalCluster;
-import kvstore.cli.cluster.NodeProcesses;
-import kvstore.io.FileTree;
 import kvstore.net.Address;
 
 /** A local cluster that is controlled through {@code ./kv}, exactly as the README describes. */

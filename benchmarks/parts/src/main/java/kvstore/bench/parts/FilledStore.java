@@ -9,10 +9,10 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
+import kvstore.base.FileTree;
 import kvstore.bench.workload.IdleWait;
 import kvstore.bench.workload.Keys;
 import kvstore.explain.Trace;
-import kvstore.io.FileTree;
 
 /** A store in a temporary directory that is deleted on close. */
 final class FilledStore implements Closeable {

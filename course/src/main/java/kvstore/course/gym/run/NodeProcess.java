@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.admin.cluster.NodeProcesses;
 import kvstore.cli.process.ProcessTree;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Utf8;

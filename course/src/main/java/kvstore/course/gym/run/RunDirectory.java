@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 
 /**
  * The output directory of a run. It contains {@code messages.log} and, for each node such as {@code n1}, a working

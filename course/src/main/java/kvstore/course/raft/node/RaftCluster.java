@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
-import kvstore.cli.cluster.NodePorts;
+import kvstore.admin.cluster.NodePorts;
 import kvstore.cli.command.Engines;
 import kvstore.course.standalone.ServerEngine;
 import kvstore.directory.DataDirectory;

@@ -1,10 +1,9 @@
-package kvstore.cli.backup;
+package kvstore.admin.backup;
 
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
 import java.util.Optional;
-import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;

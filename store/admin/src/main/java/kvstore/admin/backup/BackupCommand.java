@@ -1,13 +1,12 @@
-package kvstore.cli.backup;
+package kvstore.admin.backup;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
-import kvstore.cli.cluster.ClusterNodes;
-import kvstore.cli.cluster.ConnectedNodes;
-import kvstore.cli.cluster.admin.ClusterCommand;
-import kvstore.cli.command.BackupLocations;
+import kvstore.admin.cluster.ClusterNodes;
+import kvstore.admin.cluster.ConnectedNodes;
+import kvstore.admin.cluster.command.ClusterCommand;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;

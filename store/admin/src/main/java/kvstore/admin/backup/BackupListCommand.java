@@ -1,10 +1,9 @@
-package kvstore.cli.backup;
+package kvstore.admin.backup;
 
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;

@@ -1,7 +1,9 @@
-package kvstore.cli.command;
+package kvstore.admin.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.terminal.RootAccess;
 import kvstore.io.RealDisk;
 import kvstore.production.backup.BackupBucket;

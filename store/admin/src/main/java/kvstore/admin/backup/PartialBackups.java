@@ -1,4 +1,4 @@
-package kvstore.cli.backup;
+package kvstore.admin.backup;
 
 import java.io.IOException;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package kvstore.cli.backup;
+package kvstore.admin.backup;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 import static kvstore.cli.command.FlagGroup.TUNING;
@@ -10,10 +10,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import kvstore.KeyRange;
-import kvstore.cli.cluster.ClusterNodes;
-import kvstore.cli.cluster.admin.ClusterCommand;
-import kvstore.cli.cluster.admin.FirstNode;
-import kvstore.cli.command.BackupLocations;
+import kvstore.admin.cluster.ClusterNodes;
+import kvstore.admin.cluster.command.ClusterCommand;
+import kvstore.admin.cluster.command.FirstNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ScratchDirectory;

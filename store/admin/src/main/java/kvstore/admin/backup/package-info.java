@@ -4,6 +4,6 @@
  * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
-package kvstore.cli.backup;
+package kvstore.admin.backup;
 
 import org.jspecify.annotations.NullMarked;

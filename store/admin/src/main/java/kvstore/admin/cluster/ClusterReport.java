@@ -1,4 +1,4 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;

@@ -1,4 +1,4 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import kvstore.cli.terminal.ExitStatus;
 

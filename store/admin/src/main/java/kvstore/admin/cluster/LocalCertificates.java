@@ -1,4 +1,4 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;

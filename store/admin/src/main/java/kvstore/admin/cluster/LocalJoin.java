@@ -1,11 +1,11 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import kvstore.cli.cluster.LocalMembers.CopyProgress;
+import kvstore.admin.cluster.LocalMembers.CopyProgress;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.JoinStatus;

@@ -1,4 +1,4 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
+import kvstore.base.FileTree;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
@@ -23,7 +24,6 @@ import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.MoveLeaderReply;
 import kvstore.cluster.v1.NodeStatus;
-import kvstore.io.FileTree;
 import kvstore.io.RealDisk;
 import kvstore.net.Address;
 

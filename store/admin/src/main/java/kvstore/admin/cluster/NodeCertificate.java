@@ -1,11 +1,11 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import kvstore.base.Reasons;
 import kvstore.cluster.v1.Member;
-import kvstore.io.Reasons;
 import kvstore.net.Address;
 import kvstore.net.link.Certificates;
 

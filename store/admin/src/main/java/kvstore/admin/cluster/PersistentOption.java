@@ -1,4 +1,4 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import kvstore.admin.server.ServeCommand;
+import kvstore.admin.server.ServerFlags;
 import kvstore.cli.command.TuningFlags;
-import kvstore.cli.server.ServeCommand;
-import kvstore.cli.server.ServerFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.SettingFile;

@@ -1,17 +1,17 @@
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import kvstore.cli.cluster.NodeCertificate;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.NodeCertificate;
+import kvstore.admin.cluster.PersistentOption;
+import kvstore.base.Reasons;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
-import kvstore.io.Reasons;
 import kvstore.net.Address;
 import kvstore.net.link.Certificates;
 

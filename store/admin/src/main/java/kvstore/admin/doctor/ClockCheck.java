@@ -1,4 +1,4 @@
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cli.terminal.Failures;
-import kvstore.directory.ClockReset;
+import kvstore.clock.ClockReset;
 
 /** Checks that the clock by which a store expires keys is not ahead of the machine's clock. */
 final class ClockCheck {

@@ -1,4 +1,4 @@
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import static kvstore.cli.command.FlagGroup.CACHE_SIZE;
 import static kvstore.cli.command.FlagGroup.COMPRESSION;
@@ -16,7 +16,7 @@ import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Style;
-import kvstore.directory.ClockReset;
+import kvstore.clock.ClockReset;
 import kvstore.directory.DataDirectory;
 import kvstore.replication.Standbys;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import java.util.Locale;
 import kvstore.cli.terminal.ExitStatus;

@@ -1,7 +1,7 @@
 /**
- * The preflight checks of {@code kv doctor}. {@link kvstore.cli.doctor.DoctorReport} checks the JVM, the terminal, the
- * directory and its disk, and returns a {@link kvstore.cli.doctor.Finding} with a suggested action for each. {@link
- * kvstore.cli.doctor.FindingsText} and {@link kvstore.cli.doctor.FindingsJson} format the findings. Measurement is
+ * The preflight checks of {@code kv doctor}. {@link kvstore.admin.doctor.DoctorReport} checks the JVM, the terminal, the
+ * directory and its disk, and returns a {@link kvstore.admin.doctor.Finding} with a suggested action for each. {@link
+ * kvstore.admin.doctor.FindingsText} and {@link kvstore.admin.doctor.FindingsJson} format the findings. Measurement is
  * separate from evaluation, so that tests can simulate any machine.
  *
  * <p><b>Threads.</b> Not thread-safe.
@@ -9,6 +9,6 @@
  * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package kvstore.cli.etcd;
+package kvstore.admin.etcd;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 import static kvstore.cli.command.FlagGroup.LOCATION;
@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import kvstore.StoreOptions;
-import kvstore.cli.cluster.admin.ClusterCommand;
-import kvstore.cli.cluster.admin.FirstNode;
+import kvstore.admin.cluster.command.ClusterCommand;
+import kvstore.admin.cluster.command.FirstNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Confirmation;

@@ -1,7 +1,7 @@
-package kvstore.cli.etcd;
+package kvstore.admin.etcd;
 
 import java.io.IOException;
-import kvstore.cli.cluster.ConnectedNodes;
+import kvstore.admin.cluster.ConnectedNodes;
 import kvstore.cli.data.EtcdProbe;
 import kvstore.net.Login;
 import kvstore.production.settings.SettingsClient;

@@ -1,10 +1,10 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Locale;
+import kvstore.base.Html;
 import kvstore.cli.terminal.Output;
-import kvstore.codec.Html;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
 import kvstore.fields.FieldType;

@@ -1,4 +1,4 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import kvstore.CorruptionException;
 import kvstore.directory.FileNames;
-import kvstore.directory.TextFields;
 import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
 import kvstore.fields.Verdict;
+import kvstore.files.TextFields;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 import kvstore.net.resp.CommandFields;

@@ -1,4 +1,4 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

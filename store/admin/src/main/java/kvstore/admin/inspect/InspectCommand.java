@@ -1,4 +1,4 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import static kvstore.cli.command.FlagGroup.MINE;
 

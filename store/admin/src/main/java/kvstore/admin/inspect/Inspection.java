@@ -1,4 +1,4 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;

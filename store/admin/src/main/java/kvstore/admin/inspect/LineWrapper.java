@@ -1,4 +1,4 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import java.util.ArrayList;
 import java.util.List;

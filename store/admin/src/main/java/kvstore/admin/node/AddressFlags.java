@@ -1,13 +1,13 @@
-package kvstore.cli.node;
+package kvstore.admin.node;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.PersistentOption;
+import kvstore.admin.server.LoopbackName;
 import kvstore.cli.command.DefaultPort;
-import kvstore.cli.server.LoopbackName;
 import kvstore.cluster.members.AdvertisedAddress;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.v1.Member;

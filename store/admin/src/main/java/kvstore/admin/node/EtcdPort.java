@@ -1,4 +1,4 @@
-package kvstore.cli.node;
+package kvstore.admin.node;
 
 import java.io.Closeable;
 import java.io.IOException;

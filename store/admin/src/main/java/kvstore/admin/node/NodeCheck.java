@@ -1,4 +1,4 @@
-package kvstore.cli.node;
+package kvstore.admin.node;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
-package kvstore.cli.node;
+package kvstore.admin.node;
 
-import static kvstore.cli.cluster.PersistentOption.CERTS;
-import static kvstore.cli.cluster.PersistentOption.ETCD_CLIENT_CA;
+import static kvstore.admin.cluster.PersistentOption.CERTS;
+import static kvstore.admin.cluster.PersistentOption.ETCD_CLIENT_CA;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.PersistentOption;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 

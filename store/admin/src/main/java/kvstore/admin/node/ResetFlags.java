@@ -1,4 +1,4 @@
-package kvstore.cli.node;
+package kvstore.admin.node;
 
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.PersistentOption;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 

@@ -1,4 +1,4 @@
-package kvstore.cli.replication;
+package kvstore.admin.replication;
 
 import static kvstore.cli.command.FlagGroup.LISTENER;
 import static kvstore.cli.command.FlagGroup.LOCATION;
@@ -9,17 +9,17 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
+import kvstore.admin.server.HangupHandler;
+import kvstore.admin.server.PlaintextGuard;
+import kvstore.admin.server.ServeCommand;
+import kvstore.admin.server.ServerFlags;
+import kvstore.admin.server.TlsChoice;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.command.Uses.Connect;
-import kvstore.cli.server.HangupHandler;
-import kvstore.cli.server.PlaintextGuard;
-import kvstore.cli.server.ServeCommand;
-import kvstore.cli.server.ServerFlags;
-import kvstore.cli.server.TlsChoice;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;

@@ -1,4 +1,4 @@
-package kvstore.cli.replication;
+package kvstore.admin.replication;
 
 import static kvstore.cli.command.FlagGroup.LOCATION;
 import static kvstore.cli.command.FlagGroup.LOGIN;

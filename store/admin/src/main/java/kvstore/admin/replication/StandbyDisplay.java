@@ -1,4 +1,4 @@
-package kvstore.cli.replication;
+package kvstore.admin.replication;
 
 import java.io.PrintStream;
 import java.time.Duration;

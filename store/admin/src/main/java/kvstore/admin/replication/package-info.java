@@ -4,6 +4,6 @@
  * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
-package kvstore.cli.replication;
+package kvstore.admin.replication;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package kvstore.cli.security;
+package kvstore.admin.security;
 
 import java.io.IOException;
 import java.nio.file.Path;

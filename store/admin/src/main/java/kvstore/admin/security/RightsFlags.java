@@ -1,4 +1,4 @@
-package kvstore.cli.security;
+package kvstore.admin.security;
 
 import com.google.protobuf.ByteString;
 import java.util.List;

@@ -1,10 +1,10 @@
-package kvstore.cli.security;
+package kvstore.admin.security;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 
 import java.io.IOException;
 import java.time.Duration;
-import kvstore.cli.cluster.admin.ClusterCommand;
+import kvstore.admin.cluster.command.ClusterCommand;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Confirmation;

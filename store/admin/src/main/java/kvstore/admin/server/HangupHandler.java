@@ -1,4 +1,4 @@
-package kvstore.cli.server;
+package kvstore.admin.server;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
@@ -7,9 +7,9 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.function.Consumer;
+import kvstore.base.Reasons;
 import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.io.OperatingSystem;
-import kvstore.io.Reasons;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
 import org.jspecify.annotations.Nullable;

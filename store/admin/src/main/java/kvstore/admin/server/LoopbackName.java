@@ -1,4 +1,4 @@
-package kvstore.cli.server;
+package kvstore.admin.server;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package kvstore.cli.server;
+package kvstore.admin.server;
 
 import kvstore.cli.command.StoreFlags;
 import kvstore.net.Address;

@@ -1,4 +1,4 @@
-package kvstore.cli.server;
+package kvstore.admin.server;
 
 import static kvstore.cli.command.FlagGroup.LISTENER;
 import static kvstore.cli.command.FlagGroup.LOCATION;

@@ -1,4 +1,4 @@
-package kvstore.cli.server;
+package kvstore.admin.server;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
+import kvstore.cli.JsonLog;
 import kvstore.cli.command.CommandContext;
 import kvstore.net.link.CertificateSubject;
 import kvstore.net.link.Certificates;

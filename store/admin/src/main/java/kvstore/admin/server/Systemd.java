@@ -1,4 +1,4 @@
-package kvstore.cli.server;
+package kvstore.admin.server;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

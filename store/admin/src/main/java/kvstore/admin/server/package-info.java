@@ -4,6 +4,6 @@
  * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
-package kvstore.cli.server;
+package kvstore.admin.server;
 
 import org.jspecify.annotations.NullMarked;

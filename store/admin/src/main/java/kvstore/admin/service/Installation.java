@@ -1,4 +1,4 @@
-package kvstore.cli.service;
+package kvstore.admin.service;
 
 import java.io.IOException;
 import java.nio.file.Files;

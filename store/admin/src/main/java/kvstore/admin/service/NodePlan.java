@@ -1,10 +1,10 @@
-package kvstore.cli.service;
+package kvstore.admin.service;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import kvstore.cli.cluster.NodeCertificate;
+import kvstore.admin.cluster.NodeCertificate;
 import kvstore.cluster.v1.Member;
 import kvstore.net.Login;
 import kvstore.net.link.CertificateSubject;

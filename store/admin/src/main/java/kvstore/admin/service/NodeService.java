@@ -1,4 +1,4 @@
-package kvstore.cli.service;
+package kvstore.admin.service;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import kvstore.cli.cluster.ClusterBootstrap;
-import kvstore.cli.cluster.ConnectedNodes;
-import kvstore.cli.cluster.PersistentOption;
-import kvstore.cli.cluster.RestartChecks;
-import kvstore.cli.server.LoopbackName;
+import kvstore.admin.cluster.ClusterBootstrap;
+import kvstore.admin.cluster.ConnectedNodes;
+import kvstore.admin.cluster.PersistentOption;
+import kvstore.admin.cluster.RestartChecks;
+import kvstore.admin.server.LoopbackName;
 import kvstore.cli.terminal.Environment;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.ClusterNode;

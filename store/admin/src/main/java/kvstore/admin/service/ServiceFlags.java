@@ -1,14 +1,14 @@
-package kvstore.cli.service;
+package kvstore.admin.service;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import kvstore.admin.server.PlaintextGuard;
+import kvstore.admin.server.ServeCommand;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.server.PlaintextGuard;
-import kvstore.cli.server.ServeCommand;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.v1.Member;
 import kvstore.net.Address;

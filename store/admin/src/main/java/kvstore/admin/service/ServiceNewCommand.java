@@ -1,9 +1,9 @@
-package kvstore.cli.service;
+package kvstore.admin.service;
 
 import static kvstore.cli.command.FlagGroup.LISTENER;
 
 import java.io.IOException;
-import kvstore.cli.cluster.ClusterBootstrap;
+import kvstore.admin.cluster.ClusterBootstrap;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;

@@ -1,4 +1,4 @@
-package kvstore.cli.service;
+package kvstore.admin.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

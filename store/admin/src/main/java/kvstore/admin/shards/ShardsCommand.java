@@ -1,4 +1,4 @@
-package kvstore.cli.shards;
+package kvstore.admin.shards;
 
 import static kvstore.cli.command.FlagGroup.LOCATION;
 import static kvstore.cli.command.FlagGroup.LOGIN;

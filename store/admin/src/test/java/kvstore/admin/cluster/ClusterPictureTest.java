@@ -1,10 +1,10 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import kvstore.cli.cluster.ClusterPicture.Copy;
+import kvstore.admin.cluster.ClusterPicture.Copy;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.GroupStatus.Role;
 import kvstore.cluster.v1.Member;

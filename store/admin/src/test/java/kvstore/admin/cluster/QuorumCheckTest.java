@@ -1,4 +1,4 @@
-package kvstore.cli.cluster;
+package kvstore.admin.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

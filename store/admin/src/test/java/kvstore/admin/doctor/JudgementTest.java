@@ -1,4 +1,4 @@
-package kvstore.cli.doctor;
+package kvstore.admin.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

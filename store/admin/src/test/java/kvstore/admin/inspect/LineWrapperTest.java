@@ -1,4 +1,4 @@
-package kvstore.cli.inspect;
+package kvstore.admin.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

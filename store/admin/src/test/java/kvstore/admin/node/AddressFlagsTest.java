@@ -1,10 +1,10 @@
-package kvstore.cli.node;
+package kvstore.admin.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
 import java.util.Set;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.PersistentOption;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,4 +1,4 @@
-package kvstore.cli.service;
+package kvstore.admin.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

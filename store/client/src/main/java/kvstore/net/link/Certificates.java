@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import kvstore.base.Reasons;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
-import kvstore.io.Reasons;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

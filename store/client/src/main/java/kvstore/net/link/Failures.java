@@ -4,7 +4,7 @@ import io.grpc.Metadata;
 import java.util.concurrent.CompletionException;
 import kvstore.CorruptionException;
 import kvstore.WritesStoppedException;
-import kvstore.io.Reasons;
+import kvstore.base.Reasons;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** Factories for listening servers, with keepalive to detect dead clients. */
 public final class Listeners {
-    static final String HTTP_2 = "h2";
+    public static final String HTTP_2 = "h2";
 
     private static final int BACKLOG = 1024;
     private static final int REDIS_PINGS = 3;
@@ -124,7 +124,7 @@ public final class Listeners {
     /**
      * Configures TCP keepalive. The options are set per channel so that systems that lack them do not flood the log.
      */
-    static void pingWhenSilent(Channel channel, Duration idle) {
+    public static void pingWhenSilent(Channel channel, Duration idle) {
         int seconds = (int) idle.toSeconds();
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), seconds);
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), seconds / REDIS_PINGS);

@@ -12,11 +12,11 @@ import kvstore.net.ClientLimit;
  * Enforces the connection limit of a server, because gRPC has none. Excess connections are closed
  * immediately, and the reason is logged.
  */
-final class ListeningChannel extends NioServerSocketChannel {
+public final class ListeningChannel extends NioServerSocketChannel {
     private final ClientLimit limit;
     private final Consumer<Channel> onAccept;
 
-    ListeningChannel(ClientLimit limit, Consumer<Channel> onAccept) {
+    public ListeningChannel(ClientLimit limit, Consumer<Channel> onAccept) {
         this.onAccept = onAccept;
         this.limit = limit;
         ClosedStreamFilter.install();

@@ -42,7 +42,7 @@ public final class StreamMonitor extends ChannelOutboundHandlerAdapter {
     private int remainingPayload;
     private @Nullable Http2Connection streams;
 
-    StreamMonitor(LimitLog log) {
+    public StreamMonitor(LimitLog log) {
         this.log = log;
     }
 

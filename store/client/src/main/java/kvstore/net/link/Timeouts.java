@@ -28,13 +28,13 @@ public final class Timeouts {
     static final Duration HANDSHAKE = Duration.ofSeconds(2);
 
     /** The idle time after which a gRPC client pings its server. The ping times out after half as long. */
-    static final Duration PING_SERVER = Duration.ofSeconds(10);
+    public static final Duration PING_SERVER = Duration.ofSeconds(10);
 
     /**
      * The idle time after which a gRPC server pings a client. If the ping times out after half as long, the client's
      * calls are closed.
      */
-    static final Duration PING_CLIENT = Duration.ofSeconds(20);
+    public static final Duration PING_CLIENT = Duration.ofSeconds(20);
 
     /** The idle time before TCP keepalive starts, as in Redis. Three probes follow within the same period. */
     static final Duration PING_REDIS_CLIENT = Duration.ofMinutes(5);

@@ -32,7 +32,7 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
     }
 
     /** @param protocols the ALPN protocols, such as {@code h2} */
-    static void addTo(Channel accepted, Encryption encryption, String... protocols) {
+    public static void addTo(Channel accepted, Encryption encryption, String... protocols) {
         if (encryption.isOn()) {
             accepted.pipeline().addFirst(new TlsAcceptor(encryption, protocols));
         }

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Any.
  */
-final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory {
+public final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory {
+    /** The maximum size of a request that needs no credentials. */
+    public static final int MAX_OPEN_REQUEST_BYTES = 1 << 10;
+
     /** The limit on the wire. A health check holds only a name, but a compressed one may expand a thousandfold. */
     private static final int MAX_HEALTH_CHECK_BYTES = 128;
 
@@ -32,7 +35,7 @@ final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory {
      * @param connections returns the connection of a call, or {@code null} if it is closed
      * @param openMethods the name prefixes of the methods that need no credentials, apart from health checks
      */
-    UnauthenticatedCallLimits(
+    public UnauthenticatedCallLimits(
             Function<Attributes, @Nullable Channel> connections,
             List<String> openMethods,
             long heapBytes,
@@ -47,7 +50,7 @@ final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory {
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
         for (String prefix : openMethods) {
             if (method.startsWith(prefix)) {
-                return new Check(GrpcHttpPort.MAX_OPEN_REQUEST_BYTES);
+                return new Check(MAX_OPEN_REQUEST_BYTES);
             }
         }
         return method.startsWith(Guard.HEALTH) ? new Check(MAX_HEALTH_CHECK_BYTES) : NO_LIMIT;

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
+import kvstore.base.Reasons;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.peers.NodeResources;
@@ -18,7 +19,6 @@ import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.PlacedGroup;
-import kvstore.io.Reasons;
 
 /**
  * The shard replicas on this node that have failed to start, and their repair. A corrupt store is replaced by a

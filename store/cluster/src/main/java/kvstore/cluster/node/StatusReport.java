@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import kvstore.base.HeapGauge;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.health.Stalls;
@@ -30,7 +31,6 @@ import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.io.Disk;
-import kvstore.io.HeapGauge;
 import kvstore.net.link.OpenFiles;
 import kvstore.net.link.SoftwareVersion;
 

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import kvstore.base.FileTree;
 import kvstore.cluster.ratis.RatisInternals;
 import kvstore.cluster.ratis.RatisMember;
-import kvstore.io.FileTree;
 import kvstore.io.RealDisk;
 import kvstore.waiting.Eventually;
 

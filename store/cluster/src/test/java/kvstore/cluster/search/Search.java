@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.io.FileTree;
+import kvstore.base.FileTree;
 import kvstore.ports.FreePorts;
 
 /** Runs schedules with consecutive seeds, several at a time, until one violates an invariant. Runs in its own JVM. */

@@ -15,11 +15,11 @@ import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.watch.Responder;
 import kvstore.net.Caller;
+import kvstore.net.http.GrpcHttpPort;
+import kvstore.net.http.ReadThrottle;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.GrpcHttpPort;
 import kvstore.net.link.Leases;
 import kvstore.net.link.Listeners;
-import kvstore.net.link.ReadThrottle;
 import kvstore.net.link.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 

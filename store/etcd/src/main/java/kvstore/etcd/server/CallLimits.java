@@ -20,6 +20,7 @@ import kvstore.etcd.v3.MemberListRequest;
 import kvstore.etcd.v3.ProclaimRequest;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.TxnRequest;
+import kvstore.net.http.ReadThrottle;
 import kvstore.net.link.CallQuota;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Lease;
@@ -27,7 +28,6 @@ import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
 import kvstore.net.link.Listeners;
 import kvstore.net.link.MemoryBudget;
-import kvstore.net.link.ReadThrottle;
 import kvstore.net.link.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 

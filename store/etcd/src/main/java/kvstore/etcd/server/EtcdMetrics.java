@@ -18,7 +18,7 @@ import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.net.Durations;
-import kvstore.net.link.PageServer.Page;
+import kvstore.net.http.PageServer.Page;
 import kvstore.production.metrics.LeaderChanges;
 import kvstore.production.metrics.Scrape;
 

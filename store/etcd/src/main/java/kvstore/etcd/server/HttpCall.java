@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.mvcc.EtcdException;
-import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.http.GrpcHttpPort;
 import kvstore.net.link.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 

@@ -34,9 +34,9 @@ import kvstore.etcd.v3.LeaseGrpc;
 import kvstore.etcd.v3.LockGrpc;
 import kvstore.etcd.v3.MaintenanceGrpc;
 import kvstore.etcd.v3.WatchGrpc;
-import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.http.PageServer.Page;
 import kvstore.net.link.Leases;
-import kvstore.net.link.PageServer.Page;
+import kvstore.net.link.UnauthenticatedCallLimits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -207,7 +207,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     private <Q, R> void start(ServerMethodDefinition<Q, R> method, HttpRequest request) {
         MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
         int maxBytes = Dispatcher.isOpen(descriptor.getFullMethodName())
-                ? GrpcHttpPort.MAX_OPEN_REQUEST_BYTES
+                ? UnauthenticatedCallLimits.MAX_OPEN_REQUEST_BYTES
                 : MAX_BODY_BYTES;
         RequestBody body = new RequestBody(!descriptor.getType().clientSendsOneMessage(), maxBytes, bodyMemory);
         HttpCall<Q, R> started =

@@ -22,7 +22,7 @@ import kvstore.cluster.state.RestorePhase;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Durations;
-import kvstore.net.link.PageServer.Page;
+import kvstore.net.http.PageServer.Page;
 
 /**
  * Renders a node's Prometheus endpoint, {@code /metrics}. Labels never contain keys, users or clients. Not thread-safe.

@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import kvstore.net.Durations;
-import kvstore.net.link.PageServer.Page;
+import kvstore.net.http.PageServer.Page;
 
 /** The metrics of one response to Prometheus. Not thread-safe. */
 public final class Scrape {

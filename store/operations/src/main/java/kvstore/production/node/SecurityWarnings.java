@@ -1,14 +1,10 @@
 package kvstore.production.node;
 
-import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kvstore.net.Address;
-import kvstore.net.Claim;
 import kvstore.net.link.CertificateSubject;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import kvstore.net.RefusedException;
 import kvstore.net.link.LimitLog;
 import kvstore.net.v1.Failure.Reason;

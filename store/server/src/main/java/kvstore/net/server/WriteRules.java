@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.server;
 
 import kvstore.net.v1.Change;
 

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import kvstore.KeyValueStore;
 import kvstore.LocalStore;
-import kvstore.io.CommitDelay;
+import kvstore.base.CommitDelay;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import kvstore.net.ScriptedService;
 import kvstore.net.link.Leases;
 import kvstore.net.link.MemoryBudget;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.Caller;
 import kvstore.net.Claim;

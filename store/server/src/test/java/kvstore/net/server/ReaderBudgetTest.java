@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import kvstore.io.HeapGauge;
+import kvstore.base.HeapGauge;
 import org.junit.jupiter.api.Test;
 
 /** Tests the choice of evicted readers, with a budget for three retained memtables. */

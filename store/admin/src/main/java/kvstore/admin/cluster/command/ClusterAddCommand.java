@@ -1,11 +1,11 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CONNECT;
 import static kvstore.cli.command.FlagGroup.DATA;
 
 import java.io.IOException;
-import kvstore.cli.cluster.LocalCluster;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalCluster;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;

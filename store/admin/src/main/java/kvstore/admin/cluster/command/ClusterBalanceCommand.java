@@ -1,14 +1,14 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Map;
-import kvstore.cli.cluster.ClusterNodes;
-import kvstore.cli.cluster.ClusterState;
-import kvstore.cli.cluster.FaultTolerance;
-import kvstore.cli.cluster.RebalanceDriver;
+import kvstore.admin.cluster.ClusterNodes;
+import kvstore.admin.cluster.ClusterState;
+import kvstore.admin.cluster.FaultTolerance;
+import kvstore.admin.cluster.RebalanceDriver;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;

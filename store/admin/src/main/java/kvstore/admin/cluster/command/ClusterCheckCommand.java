@@ -1,10 +1,10 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 
 import java.io.IOException;
 import java.util.List;
-import kvstore.cli.cluster.DataCheck;
+import kvstore.admin.cluster.DataCheck;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;

@@ -1,4 +1,4 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CONNECT;
 import static kvstore.cli.command.FlagGroup.DATA;
@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import kvstore.cli.cluster.ClusterNodes;
-import kvstore.cli.cluster.ConnectedNodes;
-import kvstore.cli.cluster.LocalCluster;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.admin.cluster.ClusterNodes;
+import kvstore.admin.cluster.ConnectedNodes;
+import kvstore.admin.cluster.LocalCluster;
+import kvstore.admin.cluster.NodeProcesses;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Uses;

@@ -1,4 +1,4 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.LOCATION;
 import static kvstore.cli.command.FlagGroup.TUNING;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import kvstore.StoreOptions;
-import kvstore.cli.command.BackupLocations;
+import kvstore.admin.backup.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;

@@ -1,16 +1,16 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import kvstore.cli.cluster.ClusterNodes;
-import kvstore.cli.cluster.ClusterState;
-import kvstore.cli.cluster.ConnectedNodes;
-import kvstore.cli.cluster.FaultTolerance;
-import kvstore.cli.cluster.LocalCluster;
-import kvstore.cli.cluster.LocalMembers;
+import kvstore.admin.cluster.ClusterNodes;
+import kvstore.admin.cluster.ClusterState;
+import kvstore.admin.cluster.ConnectedNodes;
+import kvstore.admin.cluster.FaultTolerance;
+import kvstore.admin.cluster.LocalCluster;
+import kvstore.admin.cluster.LocalMembers;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;

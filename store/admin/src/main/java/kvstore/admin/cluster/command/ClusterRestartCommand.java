@@ -1,4 +1,4 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CONNECT;
 import static kvstore.cli.command.FlagGroup.DATA;
@@ -6,8 +6,8 @@ import static kvstore.cli.command.FlagGroup.DATA;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
-import kvstore.cli.cluster.LocalCluster;
-import kvstore.cli.cluster.LocalNode;
+import kvstore.admin.cluster.LocalCluster;
+import kvstore.admin.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;

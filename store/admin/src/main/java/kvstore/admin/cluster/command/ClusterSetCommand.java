@@ -1,4 +1,4 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 
@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
-import kvstore.cli.cluster.ClusterNodes;
-import kvstore.cli.cluster.ClusterReport;
+import kvstore.admin.cluster.ClusterNodes;
+import kvstore.admin.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;

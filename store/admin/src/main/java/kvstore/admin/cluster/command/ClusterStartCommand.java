@@ -1,4 +1,4 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CONNECT;
 import static kvstore.cli.command.FlagGroup.DATA;
@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kvstore.cli.cluster.ClusterBootstrap;
-import kvstore.cli.cluster.ElectionTimeout;
-import kvstore.cli.cluster.LocalCluster;
-import kvstore.cli.cluster.LocalNode;
-import kvstore.cli.cluster.NodePorts;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.ClusterBootstrap;
+import kvstore.admin.cluster.ElectionTimeout;
+import kvstore.admin.cluster.LocalCluster;
+import kvstore.admin.cluster.LocalNode;
+import kvstore.admin.cluster.NodePorts;
+import kvstore.admin.cluster.PersistentOption;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;

@@ -1,10 +1,10 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 
 import java.io.IOException;
-import kvstore.cli.cluster.ClusterNodes;
-import kvstore.cli.cluster.ClusterReport;
+import kvstore.admin.cluster.ClusterNodes;
+import kvstore.admin.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;

@@ -1,10 +1,10 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import static kvstore.cli.command.FlagGroup.CONNECT;
 import static kvstore.cli.command.FlagGroup.DATA;
 
 import java.io.IOException;
-import kvstore.cli.cluster.LocalCluster;
+import kvstore.admin.cluster.LocalCluster;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;

@@ -1,8 +1,8 @@
-package kvstore.cli.cluster.admin;
+package kvstore.admin.cluster.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import kvstore.cli.cluster.PersistentOption;
+import kvstore.admin.cluster.PersistentOption;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cluster.members.BindAddress;

@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.http;
 
 import io.grpc.Attributes;
 import io.grpc.Grpc;
@@ -23,6 +23,16 @@ import kvstore.net.Address;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.ClientLimit;
+import kvstore.net.link.BasicLogin;
+import kvstore.net.link.Encryption;
+import kvstore.net.link.LimitLog;
+import kvstore.net.link.Listeners;
+import kvstore.net.link.ListeningChannel;
+import kvstore.net.link.NetworkThread;
+import kvstore.net.link.Timeouts;
+import kvstore.net.link.TlsAcceptor;
+import kvstore.net.link.UnauthenticatedCallLimits;
+import kvstore.net.link.Workers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcHttpPort implements Closeable {
     /** The attribute of a gRPC call that holds its connection. */
     public static final Attributes.Key<Channel> CONNECTION = Attributes.Key.create("kvstore.connection");
-
-    /** The maximum size of a request that needs no credentials. */
-    public static final int MAX_OPEN_REQUEST_BYTES = 1 << 10;
 
     private static final int MAX_CLIENTS = 20_000;
     private static final int SECONDS_TO_DRAIN = 2;

@@ -1,9 +1,10 @@
-package kvstore.net.link;
+package kvstore.net.http;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import kvstore.net.link.LimitLog;
 
 /**
  * Backpressure for a connection: stops reading from it while its requests in progress exceed a size. Count only requests

@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.http;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

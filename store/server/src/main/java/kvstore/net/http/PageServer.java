@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.http;
 
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -24,11 +24,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import kvstore.io.Reasons;
+import kvstore.base.Reasons;
 import kvstore.net.Address;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.ClientLimit;
+import kvstore.net.link.BasicLogin;
+import kvstore.net.link.Encryption;
+import kvstore.net.link.Listeners;
+import kvstore.net.link.NetworkThread;
+import kvstore.net.link.TlsAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.http;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import kvstore.net.link.LimitLog;
+import kvstore.net.link.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 
 /**

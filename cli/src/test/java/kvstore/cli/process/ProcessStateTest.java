@@ -3,7 +3,6 @@ package kvstore.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import kvstore.cli.cluster.NodeProcesses;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,10 @@ class ProcessStateTest {
         assumeTrue(PathLookup.has("ps", System.getenv("PATH")));
         Process waiting = new ProcessBuilder("cat").start();
         try {
-            NodeProcesses.signal("STOP", waiting.toHandle());
+            assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + waiting.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
 
             Eventually.isTrue(() -> ProcessState.asPsSays(waiting.pid()) == 'T');
         } finally {
