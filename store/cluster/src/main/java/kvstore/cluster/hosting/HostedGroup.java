@@ -31,6 +31,7 @@ import kvstore.cluster.peers.SnapshotSpace;
 import kvstore.cluster.peers.SnapshotTransfer;
 import kvstore.cluster.ratis.GroupSetup;
 import kvstore.cluster.ratis.RatisMember;
+import kvstore.cluster.ratis.SpacePolicy;
 import kvstore.cluster.requests.DiskSpaceGuard;
 import kvstore.cluster.requests.GroupService;
 import kvstore.cluster.state.GroupStore;
@@ -91,11 +92,9 @@ public final class HostedGroup implements Closeable {
         this.neighbours = new Neighbours(
                 member, identity.self().getId(), identity.group().toString(), shared.links(), log::heard);
         log.confirmBy(neighbours);
-        // A voter that has missed the split creates its shards by replaying it. A snapshot lacks their keys.
-        log.preferLogWhen(() -> first && member.placement().getVersion() > 0);
         this.quorum = new QuorumDiagnosis(member, neighbours, first);
         this.leader = new LeaderOnly(identity.self().getId(), member, quorum);
-        this.monitor = new HealthMonitor(log, machine, member, neighbours, shared);
+        this.monitor = new HealthMonitor(log.stalls(), machine, member, neighbours, shared);
         this.leadership = new Leadership(member, neighbours, monitor);
         this.resignation = new Resignation(member, neighbours, monitor, leadership, log::setResigning);
         this.voters = new Voters(member, neighbours, leadership);
@@ -108,10 +107,13 @@ public final class HostedGroup implements Closeable {
         machine.retryReadsWhile(neighbours::hasIntactPeer);
         RepairSources sources = RepairSources.of(member.group(), neighbours::members, member.contacts(), disk);
         this.repair = new ReplicaRepair(directory, disk, log, machine, sources, driver);
-        log.limitUnpurgeable(machine::pinnedEntries);
-        // A stalled replica cannot compact its log, and must leave enough space for the node to run.
-        log.declineEntriesWhen(
-                () -> machine.health() == ReplicaHealth.STALLED && SnapshotSpace.isExhausted(directory, disk));
+        log.setSpacePolicy(new SpacePolicy(
+                shared.room()::isFull,
+                // A voter that has missed the split creates its shards by replaying it. A snapshot lacks their keys.
+                () -> first && member.placement().getVersion() > 0,
+                // A stalled replica cannot compact its log, and must leave enough space for the node to run.
+                () -> machine.health() == ReplicaHealth.STALLED && SnapshotSpace.isExhausted(directory, disk),
+                machine::pinnedEntries));
     }
 
     /**
@@ -151,7 +153,6 @@ public final class HostedGroup implements Closeable {
         RatisMember<LogEntry, GroupStore.Applied> log = RatisMember.start(
                 directory, machine.directory(), setupOf(identity), options, machine, shared.receiver());
         started.set(log);
-        log.releaseLogWhen(shared.room()::isFull);
         GroupMember member =
                 new GroupMember(group, log, machine, shared.receiver().contacts(), new ScopedTimer(shared.timer()));
         try {

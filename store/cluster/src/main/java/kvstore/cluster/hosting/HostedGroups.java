@@ -27,7 +27,7 @@ import kvstore.cluster.group.GroupConfiguration;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.NodeResources;
-import kvstore.cluster.ratis.RatisMember;
+import kvstore.cluster.ratis.MemberFiles;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.Directories;
 import kvstore.cluster.state.StoreIntegrity;
@@ -289,7 +289,7 @@ public final class HostedGroups implements Closeable {
         Path directory = node.resolve(group);
         Disk disk = options.disk();
         if (!NodeIdentity.isIn(directory, disk)) {
-            if (RatisMember.hasRun(directory, disk)) {
+            if (MemberFiles.hasRun(directory, disk)) {
                 throw DataDirectory.missing(directory.resolve("NODE"));
             }
             Directories.remove(disk, directory);
@@ -367,7 +367,7 @@ public final class HostedGroups implements Closeable {
 
     /** Deletes a stopped replica that its group has removed, by the given term. */
     static void delete(Path directory, String group, long term, Disk disk) throws IOException {
-        RatisMember.forget(directory, UUID.fromString(group), term, disk);
+        MemberFiles.forget(directory, UUID.fromString(group), term, disk);
         NodeIdentity.remove(directory, disk);
         Directories.remove(disk, directory);
     }

@@ -10,7 +10,7 @@ import kvstore.StoreOptions;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.members.RemovalRule;
-import kvstore.cluster.ratis.RatisMember;
+import kvstore.cluster.ratis.MemberFiles;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.Directories;
 import kvstore.cluster.state.GroupStore;
@@ -61,7 +61,7 @@ final class ShardSeed implements Closeable {
         boolean here = group.getFirstMembersList().stream()
                 .anyMatch(member -> member.getId().equals(identity.self().getId()));
         // A repair at startup can replay the split. A replica that has since been removed must not return as a voter.
-        if (!here || NodeIdentity.isIn(directory, disk) || RatisMember.isForgotten(directory, disk)) {
+        if (!here || NodeIdentity.isIn(directory, disk) || MemberFiles.isForgotten(directory, disk)) {
             return;
         }
         Path copy = emptyStoreOf(group);

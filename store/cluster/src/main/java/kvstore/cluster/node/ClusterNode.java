@@ -33,7 +33,7 @@ import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.ZoneFile;
-import kvstore.cluster.ratis.RatisMember;
+import kvstore.cluster.ratis.MemberFiles;
 import kvstore.cluster.ratis.RecordedMembers;
 import kvstore.cluster.requests.RedisFrontend;
 import kvstore.cluster.state.ClusterVersion;
@@ -170,7 +170,7 @@ public final class ClusterNode implements Closeable {
             throws IOException {
         NodeIdentity identity =
                 NodeIdentity.readAndRepair(directory, options.store().disk());
-        RatisMember.requireFiles(directory, options.store().disk());
+        MemberFiles.requireAll(directory, options.store().disk());
         Path files = filesOf(identity, directory);
         List<Member> noted = Peers.nodes(RecordedMembers.of(files, identity.group()));
         List<NodeStatus> running = CloneDetector.refuse(

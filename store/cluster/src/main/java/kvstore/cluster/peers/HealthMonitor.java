@@ -11,7 +11,7 @@ import kvstore.cluster.health.Health;
 import kvstore.cluster.health.LeaderRule;
 import kvstore.cluster.health.StallClock;
 import kvstore.cluster.health.Stalls;
-import kvstore.cluster.ratis.RatisMember;
+import kvstore.cluster.ratis.LogStalls;
 
 /**
  * Measures the {@link Health} of a local replica, and how it compares with the other voters.
@@ -19,7 +19,7 @@ import kvstore.cluster.ratis.RatisMember;
  * <p><b>Threads.</b> One thread at a time samples; any thread may read.
  */
 public final class HealthMonitor {
-    private final RatisMember<?, ?> log;
+    private final LogStalls log;
     private final StoreMachine machine;
     private final GroupMember member;
     private final Neighbours neighbours;
@@ -33,11 +33,7 @@ public final class HealthMonitor {
     private volatile Duration hungAlone = Duration.ZERO;
 
     public HealthMonitor(
-            RatisMember<?, ?> log,
-            StoreMachine machine,
-            GroupMember member,
-            Neighbours neighbours,
-            NodeResources node) {
+            LogStalls log, StoreMachine machine, GroupMember member, Neighbours neighbours, NodeResources node) {
         this.log = log;
         this.machine = machine;
         this.member = member;

@@ -8,8 +8,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import kvstore.cluster.contacts.RetryDelay;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -57,8 +55,7 @@ final class AppendGuard {
     private final AtomicInteger votes = new AtomicInteger();
 
     private final ApplyBacklog backlog = new ApplyBacklog();
-    private volatile BooleanSupplier declines = () -> false;
-    private volatile LongSupplier pinnedEntries = () -> 0;
+    private volatile SpacePolicy policy = SpacePolicy.NONE;
     private volatile long heapBytes = Runtime.getRuntime().maxMemory();
 
     AppendGuard(RaftServer server, Transport transport) {
@@ -67,17 +64,12 @@ final class AppendGuard {
         this.voter = new StaleVoter(server);
     }
 
-    void declineWhen(BooleanSupplier condition) {
-        declines = condition;
-    }
-
-    /** See {@link RatisMember#limitUnpurgeable}. */
-    void countPinnedBy(LongSupplier entries) {
-        pinnedEntries = entries;
+    void setPolicy(SpacePolicy policy) {
+        this.policy = policy;
     }
 
     long pinnedEntries() {
-        return pinnedEntries.getAsLong();
+        return policy.pinnedEntries().getAsLong();
     }
 
     /** Derives the limits from another heap size. For tests. */
@@ -92,7 +84,7 @@ final class AppendGuard {
                         member.getRaftLog().getLastCommittedIndex(),
                         ApplyBacklog.limitBytes(heapBytes, node.groupCount()))
                 || (pinnedEntries() > 0 && node.pinnedEntries() > RetentionLimit.pinnedEntries(heapBytes))
-                || declines.getAsBoolean();
+                || policy.declinesEntries().getAsBoolean();
     }
 
     /** Waits for a short time, because the leader resends declined entries at once. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
@@ -62,9 +61,7 @@ final class LogRetention {
     private final Receiver receiver;
 
     /** Set by the thread that starts the member. */
-    private volatile BooleanSupplier isDiskFull = () -> false;
-
-    private volatile BooleanSupplier prefersLog = () -> false;
+    private volatile SpacePolicy policy = SpacePolicy.NONE;
 
     private volatile @Nullable CorruptSegment corrupt;
 
@@ -101,12 +98,8 @@ final class LogRetention {
         this.receiver = receiver;
     }
 
-    void releaseWhen(BooleanSupplier isDiskFull) {
-        this.isDiskFull = isDiskFull;
-    }
-
-    void preferLogWhen(BooleanSupplier prefersLog) {
-        this.prefersLog = prefersLog;
+    void setPolicy(SpacePolicy policy) {
+        this.policy = policy;
     }
 
     /** Purges the log if possible, and flushes the store if necessary. Call periodically. */
@@ -175,7 +168,7 @@ final class LogRetention {
     private void purge(List<LogSegment> segments) throws IOException {
         long durable = machine.takeSnapshot();
         long firstKept = Math.min(durable + 1, segments.getLast().first());
-        if (isDiskFull.getAsBoolean()) {
+        if (policy.isDiskFull().getAsBoolean()) {
             Transport.of(member).catchingUp().forEach(sender -> outpace(sender, Resource.DISK));
         } else {
             firstKept = Math.min(firstKept, firstRetained(segments, durable));
@@ -194,7 +187,7 @@ final class LogRetention {
 
         RetentionLimit receiving =
                 RetentionLimit.forSnapshotReceiver(space, heapBytes, receiver.groupsWithSnapshotReceivers());
-        RetentionLimit lagging = prefersLog.getAsBoolean()
+        RetentionLimit lagging = policy.prefersLog().getAsBoolean()
                 ? RetentionLimit.forSnapshotReceiver(space, heapBytes, 1).forAbsentMember()
                 : RetentionLimit.forLaggingMember(machine.snapshotBytes(), space, entries);
         for (long index : commitIndexes().values()) {

@@ -1,5 +1,7 @@
 package kvstore.cluster.ratis;
 
+import org.jspecify.annotations.Nullable;
+
 /** The type of a message between members. A response has the type of its request, or {@link #REFUSED}. */
 enum MessageKind {
     /** Ratis' {@code RequestVote}. */
@@ -27,13 +29,22 @@ enum MessageKind {
     /** A subscription to the reports of a {@link ProgressReporter}, or one such report. */
     PROGRESS(9);
 
-    /** The start of the error with which every release rejects a newer kind. */
-    static final String UNKNOWN = "this node is older, and does not know messages of kind ";
+    private static final MessageKind[] ALL = values();
 
     private final int code;
 
     MessageKind(int code) {
         this.code = code;
+    }
+
+    /** Returns null for a kind of a newer release. */
+    static @Nullable MessageKind of(int code) {
+        for (MessageKind kind : ALL) {
+            if (kind.code == code) {
+                return kind;
+            }
+        }
+        return null;
     }
 
     int code() {

@@ -6,39 +6,27 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
-import kvstore.cluster.health.StallClock;
 import kvstore.consensus.CommittedLog;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.Peer;
 import kvstore.consensus.StateMachine;
-import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.slf4j.Logger;
@@ -48,7 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class RatisMember<E, R> implements Consensus<E, R> {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMember.class);
 
-    private final RaftServer server;
     private final RaftServer.Division division;
     private final RatisMachine<E, R> machine;
     private final LogWriter<E, R> log;
@@ -57,10 +44,8 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     private final Watermark watermark;
     private final LogRetention retention;
     private final ReadIndex reads;
+    private final LogStalls stalls;
     private final Duration closeTimeout;
-    private final StallClock commitStall = new StallClock(System::nanoTime);
-    private final StallClock entryStall = new StallClock(System::nanoTime);
-    private final StallClock voteStall = new StallClock(System::nanoTime);
 
     private RatisMember(
             RaftServer server,
@@ -71,7 +56,6 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             Watermark watermark,
             LogRetention retention,
             ClusterTiming timing) {
-        this.server = server;
         this.division = division;
         this.machine = machine;
         this.metadata = metadata;
@@ -79,6 +63,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         this.retention = retention;
         this.closeTimeout = timing.get(REPLICA_CLOSE_TIMEOUT);
         this.reads = new ReadIndex(this, timing.responseTimeout());
+        this.stalls = new LogStalls(division, metadata);
         this.log = new LogWriter<>(requests, server, division, machine);
         this.configuration = new RatisMembership(requests, server, division, timing, () -> {
             var _ = log.write(machine.nothing());
@@ -175,39 +160,6 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         }
     }
 
-    /** Throws if the files of any member have been deleted from a node's directory. */
-    public static void requireFiles(Path node, Disk disk) throws IOException {
-        Watermark.requireAll(node, disk);
-    }
-
-    /**
-     * Preserves a closed member's vote and deletes its watermark, so that it can be recreated empty. Call before
-     * deleting its files.
-     */
-    public static void forget(Path directory, UUID group, Disk disk) throws IOException {
-        forget(directory, group, 0, disk);
-    }
-
-    /**
-     * Like {@link #forget(Path, UUID, Disk)}, for a member whose vote may be corrupt.
-     *
-     * @param groupTerm the term of the group's leader after it has removed this member; replaces a term that is lost
-     */
-    public static void forget(Path directory, UUID group, long groupTerm, Disk disk) throws IOException {
-        new RaftMetadata(RatisSettings.logOf(directory, group)).leaveVote(RaftMetadata.leftBy(directory), groupTerm);
-        Watermark.remove(directory, disk);
-    }
-
-    /** Returns whether a member has run in this directory, and has not been {@linkplain #forget forgotten}. */
-    public static boolean hasRun(Path directory, Disk disk) throws IOException {
-        return Watermark.of(directory, disk).entry() != Watermark.NONE;
-    }
-
-    /** Returns whether an earlier member in this directory has been {@linkplain #forget forgotten}. */
-    public static boolean isForgotten(Path directory, Disk disk) throws IOException {
-        return disk.exists(RaftMetadata.leftBy(directory));
-    }
-
     @Override
     public CompletableFuture<R> propose(E entry) {
         return log.write(entry);
@@ -287,32 +239,13 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return division.getRaftLog().getLastCommittedIndex();
     }
 
-    /** Returns how long this leader has committed nothing although entries wait; zero on a follower. Call periodically. */
-    public Duration commitStall() {
-        long committed = committed();
-        return commitStall.observe(committed, division.getInfo().isLeader() && lastIndex() > committed);
-    }
-
-    /** Returns whether reachable followers that form a quorum by themselves have long been waiting for this leader's fsync. */
-    public boolean isFsyncOutrun() {
-        return followers().running().stream()
-                        .filter(LogSender::waitsForLeadersFsync)
-                        .count()
-                > division.getRaftConf().getCurrentPeers().size() / 2;
+    public LogStalls stalls() {
+        return stalls;
     }
 
     /** Sets whether a leader withholds its heartbeats. Unlike a transfer, that causes a failover without any disk I/O. */
     public void setResigning(boolean resigning) {
         Transport.of(division).setResigning(resigning);
-    }
-
-    /** Returns how long this member has waited for its disk to store an entry or a vote. Call periodically. */
-    public Duration fsyncStall() throws IOException {
-        long flushed = division.getRaftLog().getFlushIndex();
-        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-        Duration ofEntry = entryStall.observe(flushed, last != null && last.getIndex() > flushed);
-        Duration ofVote = voteStall.observe(division.getInfo().getCurrentTerm(), metadata.isWritingVote());
-        return Collections.max(List.of(ofEntry, ofVote));
     }
 
     @Override
@@ -370,24 +303,10 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return new RepairLog(division.getRaftLog(), machine.replacementPermit());
     }
 
-    /** Sets the condition under which this member takes no entries from its leader, but still follows it. */
-    public void declineEntriesWhen(BooleanSupplier condition) {
-        Transport.of(division).entries().declineWhen(condition);
-    }
-
-    /** Sets the count of the entries that a fault keeps this member from purging. It declines entries if they are too many. */
-    public void limitUnpurgeable(LongSupplier entries) {
-        Transport.of(division).entries().countPinnedBy(entries);
-    }
-
-    /** Sets the condition under which no log entries are retained for other members. */
-    public void releaseLogWhen(BooleanSupplier isDiskFull) {
-        retention.releaseWhen(isDiskFull);
-    }
-
-    /** Sets the condition under which the log is retained for absent members even if a snapshot would be smaller. */
-    public void preferLogWhen(BooleanSupplier condition) {
-        retention.preferLogWhen(condition);
+    /** Sets how the log responds to a lack of space. Call before the first {@link #shortenLog}. */
+    public void setSpacePolicy(SpacePolicy policy) {
+        retention.setPolicy(policy);
+        Transport.of(division).entries().setPolicy(policy);
     }
 
     @Override
@@ -410,31 +329,8 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
      * @throws IllegalArgumentException if there are further voters, which may have newer entries than this member
      */
     public void takeVoteOf(String lost, Path directory) throws IOException {
-        RaftConfiguration latest = division.getRaftConf();
-        Set<String> both = Set.of(server.getId().toString(), lost);
-        Set<String> voters = Stream.concat(latest.getCurrentPeers().stream(), latest.getPreviousPeers().stream())
-                .map(voter -> voter.getId().toString())
-                .collect(Collectors.toSet());
-        // The log may end with an uncommitted configuration, so also check the recorded one, which is committed.
-        if (!voters.equals(both)
-                || !RecordedMembers.votersOf(
-                                directory, division.getMemberId().getGroupId().getUuid())
-                        .equals(both)) {
-            throw new IllegalArgumentException(
-                    "a node can continue alone only in a group of two voters; with more, the others may have newer data: "
-                            + voters.stream().sorted().collect(Collectors.joining(", ")));
-        }
-        RaftConfigurationProto.Builder alone = RaftConfigurationProto.newBuilder();
-        for (RaftPeer voter : latest.getCurrentPeers()) {
-            if (voter.getId().equals(server.getId())) {
-                alone.addPeers(voter.getRaftPeerProto());
-            } else {
-                alone.addListeners(voter.getRaftPeerProto());
-            }
-        }
-        latest.getCurrentPeers(RaftPeerRole.LISTENER)
-                .forEach(learner -> alone.addListeners(learner.getRaftPeerProto()));
-        machine.notifyConfigurationChanged(term(), division.getRaftLog().getNextIndex(), alone.build());
+        RaftConfigurationProto alone = SoleVoter.configuration(division, lost, directory);
+        machine.notifyConfigurationChanged(term(), division.getRaftLog().getNextIndex(), alone);
         if (machine.hasLogFailed()) {
             throw new IOException(
                     "the disk is not writable, so the other voter was not demoted; free up space, and try again");

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +34,7 @@ import kvstore.net.link.Authentication;
 import kvstore.net.link.BlockingConnection;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Encryption;
+import kvstore.net.link.Failures;
 import kvstore.net.link.OpenFiles;
 import kvstore.net.link.Sockets;
 import kvstore.net.link.Workers;
@@ -296,37 +296,38 @@ public final class Receiver implements Closeable {
     private void handle(Connection.Received request, Connection connection, ProgressReporter progress)
             throws IOException {
         try {
-            if (request.kind() == MessageKind.APPEND.code()) {
-                progress.append(AppendEntriesRequestProto.parseFrom(request.input()), MessageKind.APPEND);
-            } else if (request.kind() == MessageKind.PROGRESS.code()) {
-                progress.subscribe(AppendEntriesRequestProto.parseFrom(request.input()));
-            } else if (request.kind() == MessageKind.VOTE.code()) {
-                vote(RequestVoteRequestProto.parseFrom(request.input()), connection);
-            } else if (request.kind() == MessageKind.SNAPSHOT.code()) {
-                offerCopy(InstallSnapshotRequestProto.parseFrom(request.input()), connection);
-            } else if (request.kind() == MessageKind.ELECTION.code()) {
-                StartLeaderElectionRequestProto start = StartLeaderElectionRequestProto.parseFrom(request.input());
-                RaftServer server = server(start.getServerRequest());
-                // During an append, Ratis' configuration may differ from the log.
-                connection.send(
-                        MessageKind.ELECTION,
-                        transport(server).entries().betweenAppends(() -> server.startLeaderElection(start)));
-            } else if (request.kind() == MessageKind.EARLY_PRE_VOTE.code()) {
-                RequestVoteRequestProto preVote = RequestVoteRequestProto.parseFrom(request.input());
-                Transport transport = transport(server(preVote.getServerRequest()));
-                connection.send(
-                        MessageKind.EARLY_PRE_VOTE, transport.earlyElection().preVote(preVote));
-            } else if (request.kind() == MessageKind.CONFIGURATION.code()) {
-                RequestVoteRequestProto query = RequestVoteRequestProto.parseFrom(request.input());
-                ConfigurationGuard own =
-                        transport(server(query.getServerRequest())).configuration();
-                connection.send(
-                        MessageKind.CONFIGURATION,
-                        own.committedThrough(query.getCandidateLastEntry().getIndex()));
-            } else if (request.kind() == MessageKind.ECHO.code()) {
-                RaftEcho.respond(request, connection);
-            } else {
-                connection.refuse(MessageKind.UNKNOWN + request.kind());
+            switch (MessageKind.of(request.kind())) {
+                case APPEND ->
+                    progress.append(AppendEntriesRequestProto.parseFrom(request.input()), MessageKind.APPEND);
+                case PROGRESS -> progress.subscribe(AppendEntriesRequestProto.parseFrom(request.input()));
+                case VOTE -> vote(RequestVoteRequestProto.parseFrom(request.input()), connection);
+                case SNAPSHOT -> offerCopy(InstallSnapshotRequestProto.parseFrom(request.input()), connection);
+                case ELECTION -> {
+                    StartLeaderElectionRequestProto start = StartLeaderElectionRequestProto.parseFrom(request.input());
+                    RaftServer server = server(start.getServerRequest());
+                    // During an append, Ratis' configuration may differ from the log.
+                    connection.send(
+                            MessageKind.ELECTION,
+                            transport(server).entries().betweenAppends(() -> server.startLeaderElection(start)));
+                }
+                case EARLY_PRE_VOTE -> {
+                    RequestVoteRequestProto preVote = RequestVoteRequestProto.parseFrom(request.input());
+                    Transport transport = transport(server(preVote.getServerRequest()));
+                    connection.send(
+                            MessageKind.EARLY_PRE_VOTE,
+                            transport.earlyElection().preVote(preVote));
+                }
+                case CONFIGURATION -> {
+                    RequestVoteRequestProto query = RequestVoteRequestProto.parseFrom(request.input());
+                    ConfigurationGuard own =
+                            transport(server(query.getServerRequest())).configuration();
+                    connection.send(
+                            MessageKind.CONFIGURATION,
+                            own.committedThrough(query.getCandidateLastEntry().getIndex()));
+                }
+                case ECHO -> RaftEcho.respond(request, connection);
+                case null, default ->
+                    connection.refuse("this node is older, and does not know messages of kind " + request.kind());
             }
         } catch (IOException | RuntimeException e) {
             connection.refuse(String.valueOf(e.getMessage()));
@@ -377,10 +378,7 @@ public final class Receiver implements Closeable {
                 if (failure == null) {
                     connection.send(kind, reply);
                 } else {
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
-                    connection.refuse(String.valueOf(cause.getMessage()));
+                    connection.refuse(String.valueOf(Failures.unwrap(failure).getMessage()));
                 }
             } catch (IOException gone) {
                 LOG.debug("the leader did not wait for an answer", gone);

@@ -257,7 +257,7 @@ class AppendGuardIT {
             var _ = ask(leader, request(3 * FIRST_TERM));
             assertThat(before.member().term()).isGreaterThanOrEqualTo(3 * FIRST_TERM);
         }
-        RatisMember.forget(directory.resolve(SLOW), group, RealDisk.instance());
+        MemberFiles.forget(directory.resolve(SLOW), group, RealDisk.instance());
         FileTree.delete(directory.resolve(SLOW));
 
         try (TestMember again = start();

@@ -171,7 +171,7 @@ class NodeFilesTest {
     void corruptWatermarkFailsOnlyItsOwnReplica() throws IOException {
         Files.write(node.resolve("log.watermark"), new byte[50]);
 
-        RatisMember.requireFiles(node, DISK);
+        MemberFiles.requireAll(node, DISK);
 
         assertThatThrownBy(() -> Watermark.of(node.resolve("log"), DISK)).isInstanceOf(CorruptionException.class);
     }

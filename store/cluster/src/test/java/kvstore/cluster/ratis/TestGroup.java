@@ -202,7 +202,7 @@ public final class TestGroup implements Closeable {
     /** Stops a member and deletes its files, as a node does after its replica has moved. */
     void delete(String name) throws IOException {
         stop(name);
-        RatisMember.forget(directoryOf(name), id, RealDisk.instance());
+        MemberFiles.forget(directoryOf(name), id, RealDisk.instance());
         FileTree.delete(directoryOf(name));
     }
 
@@ -216,13 +216,17 @@ public final class TestGroup implements Closeable {
     }
 
     Duration commitStallOf(GroupMember member) {
-        return Objects.requireNonNull(running.get(nameOf(member))).log().commitStall();
+        return Objects.requireNonNull(running.get(nameOf(member)))
+                .log()
+                .stalls()
+                .commitStall();
     }
 
     /** Makes each member withhold its heartbeats while its fsync is outrun, as a node does in each period. */
     void resignIfOutrun() {
         running.values()
-                .forEach(member -> member.log().setResigning(member.log().isFsyncOutrun()));
+                .forEach(member ->
+                        member.log().setResigning(member.log().stalls().isFsyncOutrun()));
     }
 
     Receiver receiverOf(String name) {

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import kvstore.base.FileTree;
+import kvstore.cluster.ratis.MemberFiles;
 import kvstore.cluster.ratis.RatisInternals;
-import kvstore.cluster.ratis.RatisMember;
 import kvstore.io.RealDisk;
 import kvstore.waiting.Eventually;
 
@@ -117,7 +117,7 @@ final class ReplicaDisk {
 
     /** Deletes a stopped replica, as a node does after the replica has moved. */
     void delete() throws IOException {
-        RatisMember.forget(directory(), group, RealDisk.instance());
+        MemberFiles.forget(directory(), group, RealDisk.instance());
         FileTree.delete(directory());
     }
 }
