@@ -109,13 +109,13 @@ public final class ComparisonPage {
     }
 
     private void verdicts() {
-        List<Verdict> verdicts = Verdict.of(outcome);
+        List<SpeedComparison> verdicts = SpeedComparison.of(outcome);
         if (!verdicts.isEmpty()) {
             page.heading("Throughput");
             page.list(verdicts.stream()
                     .map(verdict -> "**" + ReportLabels.title(verdict.figure()) + "**: " + verdict.sentence())
                     .toList());
-            page.paragraph(Verdict.LEGEND);
+            page.paragraph(SpeedComparison.LEGEND);
         }
     }
 

@@ -154,7 +154,7 @@ public final class ComparisonText {
 
     private void verdicts() {
         String metric = "";
-        for (Verdict verdict : Verdict.of(outcome)) {
+        for (SpeedComparison verdict : SpeedComparison.of(outcome)) {
             if (!verdict.figure().equals(metric)) {
                 metric = verdict.figure();
                 line(ReportLabels.title(metric));
@@ -163,7 +163,7 @@ public final class ComparisonText {
         }
         if (!metric.isEmpty()) {
             line("");
-            paragraph(Verdict.LEGEND);
+            paragraph(SpeedComparison.LEGEND);
             line("");
         }
     }

@@ -37,7 +37,7 @@ enum StoreMetric {
         return title;
     }
 
-    /** Returns the values of those runs in which the metric was measured. Costs in the summary are defined there. */
+    /** Returns the values of those runs in which the metric was measured. A metric that the summary shows too has the same values. */
     Sample sample(ComparisonResult outcome, String name) {
         Entrant entrant = outcome.entrant(name);
         return switch (this) {

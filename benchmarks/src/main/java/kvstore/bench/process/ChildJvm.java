@@ -97,7 +97,7 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
 
     /** Starts the child, which is killed at the latest when this process shuts down. */
     Running launch() throws IOException {
-        return AtExit.make(() -> Running.start(builder()), started -> started.whenStopped);
+        return AtExit.make(() -> Running.start(program()), started -> started.whenStopped);
     }
 
     /**
@@ -109,13 +109,11 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
     public static void requireStarting(String option, List<String> jvmArguments) throws IOException {
         List<String> command = new ArrayList<>(java(jvmArguments));
         command.add("-version");
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
-            int status = process.waitFor();
-            if (status != 0) {
-                throw new IllegalArgumentException(
-                        option + ": " + reason(status, said.lines().toList()));
+            Program.Result result = Program.of(command).run();
+            if (result.status() != 0) {
+                throw new IllegalArgumentException(option + ": "
+                        + reason(result.status(), result.output().lines().toList()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -137,16 +135,16 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
         Runtime.getRuntime().halt(1);
     }
 
-    private ProcessBuilder builder() {
+    private Program program() {
         List<String> command = new ArrayList<>(java(jvmArguments));
         if (!jvmArguments.contains("-cp")) {
             command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         }
         command.add(main.getName());
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        LargePages.extend(builder.environment(), jvmArguments);
-        return builder;
+        Program program = Program.of(command);
+        LargePages.extend(program.environment(), jvmArguments);
+        return program;
     }
 
     private static List<String> java(List<String> jvmArguments) {
@@ -197,8 +195,8 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
             this.errors = new FutureTask<>(() -> firstLines(process.getErrorStream()));
         }
 
-        static Running start(ProcessBuilder builder) throws IOException {
-            Running running = new Running(builder.start());
+        static Running start(Program program) throws IOException {
+            Running running = new Running(program.start());
             Thread reader = new Thread(running.errors, "errors of a measured process");
             reader.setDaemon(true);
             reader.start();

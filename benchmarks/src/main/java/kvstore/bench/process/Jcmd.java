@@ -1,7 +1,6 @@
 package kvstore.bench.process;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,13 +28,6 @@ public final class Jcmd {
 
     private static String run(ProcessHandle jvm, String command) throws IOException, InterruptedException {
         String program = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process jcmd = new ProcessBuilder(program, Long.toString(jvm.pid()), command)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (jcmd.waitFor() != 0) {
-            throw new IOException("jcmd failed: " + output);
-        }
-        return output;
+        return Program.of(program, Long.toString(jvm.pid()), command).output();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import kvstore.base.FileTree;
+import kvstore.bench.process.Program;
 
 /**
  * Waits for a store to become idle after a write workload. Flushes and compactions are considered finished when the
@@ -50,7 +51,7 @@ public record IdleWait(long stillMillis, long mostMillis) {
      */
     public static void ofDisk() throws InterruptedException {
         try {
-            new ProcessBuilder("sync").inheritIO().start().waitFor();
+            Program.of("sync").runSilently();
         } catch (IOException e) {
             // no sync command on this system
         }

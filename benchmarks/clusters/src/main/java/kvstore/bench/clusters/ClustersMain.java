@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
+import kvstore.bench.process.Program;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
@@ -51,7 +52,7 @@ public final class ClustersMain {
 
     private static String page(
             Map<String, Map<String, List<Double>>> metrics, int rounds, long seconds, MachineInfo machine)
-            throws IOException {
+            throws IOException, InterruptedException {
         StringBuilder page = new StringBuilder(String.format(
                 Locale.ROOT,
                 """
@@ -71,7 +72,7 @@ public final class ClustersMain {
                 """,
                 Measurement.warmUpSeconds(seconds),
                 Measurement.SHORT_WARM_UP_SECONDS,
-                ProgramVersion.of("etcd")));
+                Program.versionOf("etcd")));
         metrics.forEach((name, both) -> {
             double etcd = median(both, "etcd");
             double ours = median(both, OurCluster.Kind.STANDARD.column());

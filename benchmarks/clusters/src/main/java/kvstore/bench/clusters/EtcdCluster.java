@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kvstore.bench.process.Program;
 import kvstore.bench.workload.Transfers;
 import kvstore.etcd.v3.KVGrpc;
 import kvstore.etcd.v3.MaintenanceGrpc;
@@ -37,13 +38,12 @@ final class EtcdCluster implements Cluster {
     private static final int NODES = 3;
     private static final int FIRST_PORT = 20_501; // clear of the ports of our cluster, which may run too
     private static final int FIRST_PEER_PORT = 20_601;
-    private static final long START_SECONDS = 60;
 
     /** A follower drops a put that it has forwarded to a dead leader, so a long deadline would lengthen a failover. */
     private static final long PUT_ATTEMPT_MILLIS = 100;
 
     private final Path directory;
-    private final List<Process> nodes = new ArrayList<>();
+    private final List<Program.Server> nodes = new ArrayList<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
     private volatile int leader;
 
@@ -78,7 +78,7 @@ final class EtcdCluster implements Cluster {
         for (int i = 0; i < NODES; i++) {
             String clients = "http://127.0.0.1:" + (FIRST_PORT + i);
             String peers = "http://127.0.0.1:" + (FIRST_PEER_PORT + i);
-            ProcessBuilder node = new ProcessBuilder(
+            Program node = Program.of(
                     "etcd",
                     "--name=e" + i,
                     "--data-dir=" + directory.resolve("e" + i),
@@ -87,21 +87,13 @@ final class EtcdCluster implements Cluster {
                     "--listen-peer-urls=" + peers,
                     "--initial-advertise-peer-urls=http://127.0.0.1:" + advertisedPeerPorts[i],
                     "--initial-cluster=" + members);
-            nodes.add(node.redirectErrorStream(true)
-                    .redirectOutput(directory.resolve("e" + i + ".log").toFile())
-                    .start());
+            nodes.add(node.serve(directory.resolve("e" + i + ".log")));
             channels.add(NettyChannelBuilder.forAddress("127.0.0.1", FIRST_PORT + i)
                     .usePlaintext()
                     .directExecutor()
                     .build());
         }
-        long started = System.nanoTime();
-        while (!findLeader()) {
-            if (System.nanoTime() - started > TimeUnit.SECONDS.toNanos(START_SECONDS)) {
-                throw new IOException("etcd has no leader after " + START_SECONDS + " seconds; see " + directory);
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+        nodes.getFirst().await(this::findLeader);
     }
 
     private boolean findLeader() {
@@ -192,18 +184,24 @@ final class EtcdCluster implements Cluster {
     @Override
     public void killLeader() throws IOException, InterruptedException {
         findLeader();
-        nodes.get(leader).destroyForcibly().waitFor();
+        nodes.get(leader).close();
     }
 
     @Override
     public List<ProcessHandle> processes() {
-        return nodes.stream().filter(Process::isAlive).map(Process::toHandle).toList();
+        return nodes.stream()
+                .map(Program.Server::process)
+                .filter(Process::isAlive)
+                .map(Process::toHandle)
+                .toList();
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         channels.forEach(ManagedChannel::shutdownNow);
-        nodes.forEach(node -> node.destroyForcibly().onExit().join()); // before their directory is deleted
+        for (Program.Server node : nodes) {
+            node.close();
+        }
     }
 
     private static final class Answer<T> implements StreamObserver<T> {

@@ -2,7 +2,6 @@ package kvstore.bench.clusters;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,6 +9,7 @@ import kvstore.admin.cluster.LocalCluster;
 import kvstore.admin.cluster.NodeProcesses;
 import kvstore.base.FileTree;
 import kvstore.bench.process.AtExit;
+import kvstore.bench.process.Program;
 import kvstore.net.Address;
 
 /** A local cluster that is controlled through {@code ./kv}, exactly as the README describes. */
@@ -40,19 +40,8 @@ final class LaunchedCluster implements Closeable {
 
     /** Runs a subcommand of {@code kv cluster}. */
     void command(String name, String... arguments) throws IOException, InterruptedException {
-        kv(joined(List.of("cluster", name, "--data", directory.toString()), arguments));
-    }
-
-    /** Runs {@code ./kv}, and throws with its output if it fails. */
-    static void kv(String... arguments) throws IOException, InterruptedException {
-        String launcher = Path.of(System.getProperty("kvstore.home"), "kv").toString();
-        ProcessBuilder command = new ProcessBuilder(joined(List.of(launcher), arguments));
-        command.environment().remove("KV_JAVA_OPTS"); // the results must be those of the defaults
-        Process process = command.redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("kv " + String.join(" ", arguments) + " failed: " + output);
-        }
+        Program.kv(joined(List.of("cluster", name, "--data", directory.toString()), arguments))
+                .output();
     }
 
     private static String[] joined(List<String> first, String... rest) {

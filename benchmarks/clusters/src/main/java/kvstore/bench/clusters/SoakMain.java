@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.bench.process.Jcmd;
 import kvstore.bench.process.MachineInfo;
+import kvstore.bench.process.Program;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Trends;
@@ -92,7 +93,8 @@ public final class SoakMain {
         tasks.add(every(Duration.ofMinutes(1), load::compact));
         tasks.add(every(
                 Duration.ofMinutes(2),
-                () -> LaunchedCluster.kv("backup", backups.toString(), "--keep=2", "--connect", cluster.address())));
+                () -> Program.kv("backup", backups.toString(), "--keep=2", "--connect", cluster.address())
+                        .output()));
         tasks.add(every(INTERVAL, () -> {
             sample();
             if (trends.samples() == minutes * SAMPLES_PER_MINUTE) {

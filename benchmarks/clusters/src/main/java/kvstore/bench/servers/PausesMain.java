@@ -1,6 +1,5 @@
 package kvstore.bench.servers;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -12,11 +11,10 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import kvstore.WriteBatch;
-import kvstore.bench.process.AtExit;
 import kvstore.bench.process.Jcmd;
 import kvstore.bench.process.MachineInfo;
+import kvstore.bench.process.Program;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.net.KvClient;
@@ -57,13 +55,11 @@ public final class PausesMain {
                 "\n" + Provenance.of(machine, ("benchmarks/run pauses " + String.join(" ", arguments)).strip()));
     }
 
-    @SuppressWarnings("try") // the resource only stops the node
     private static void measure(String collector, long mebibytes, Path directory)
             throws IOException, InterruptedException {
-        Process node = start(collector, mebibytes, directory);
-        try (Closeable ignored =
-                AtExit.closing(() -> node.destroyForcibly().onExit().join())) {
-            awaitListening(node, directory.resolve("node.log"));
+        try (Program.Server server = start(collector, mebibytes, directory)) {
+            server.awaitOutput("listens on " + ADDRESS); // until then, the port may belong to another server
+            Process node = server.process();
             write((mebibytes << 20) / VALUE_BYTES);
             Duration cpu = node.info().totalCpuDuration().orElseThrow();
             String underLoad = Files.readString(directory.resolve("gc.log"));
@@ -81,31 +77,12 @@ public final class PausesMain {
         }
     }
 
-    private static Process start(String collector, long mebibytes, Path directory) throws IOException {
-        String launcher = Path.of(System.getProperty("kvstore.home"), "kv").toString();
-        ProcessBuilder node = new ProcessBuilder(
-                launcher,
-                "node",
-                "--data=n1",
-                "--new",
-                "--address=" + ADDRESS,
-                MEMTABLE,
-                "--cache-size=" + 2 * mebibytes + "MB");
+    private static Program.Server start(String collector, long mebibytes, Path directory) throws IOException {
+        Program node = Program.kv(
+                "node", "--data=n1", "--new", "--address=" + ADDRESS, MEMTABLE, "--cache-size=" + 2 * mebibytes + "MB");
         String heap = "-XX:+Use" + collector + "GC -Xmx" + HEAP_PER_DATA * mebibytes + "m";
         node.environment().put("KV_JAVA_OPTS", heap + " -Xlog:" + GcLog.TAGS + ":file=gc.log::filecount=0");
-        return node.directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("node.log").toFile())
-                .start();
-    }
-
-    /** Until the node has announced its address, the port may belong to another server. */
-    private static void awaitListening(Process node, Path log) throws IOException, InterruptedException {
-        while (!Files.readString(log).contains("listens on " + ADDRESS)) {
-            if (node.waitFor(100, TimeUnit.MILLISECONDS)) {
-                throw new IOException("the node did not start: " + Files.readString(log));
-            }
-        }
+        return node.in(directory).serve(directory.resolve("node.log"));
     }
 
     /** Ascending keys and compressible values keep the run short. The cache holds the blocks uncompressed. */

@@ -2,15 +2,14 @@ package kvstore.bench.servers;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import kvstore.bench.clusters.ProgramVersion;
 import kvstore.bench.process.MachineInfo;
+import kvstore.bench.process.Program;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.survey.Survey;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The second part of {@code benchmarks/run survey}: the command line, and the interfaces of a single server. */
 public final class ProgramSurveyMain {
-    private static final Path LAUNCHER = Path.of(System.getProperty("kvstore.home"), "kv");
 
     /** Writes $N pairs, in random order and with values of 100 bytes, in the input format of each program. */
     private static final String INPUTS = """
@@ -92,25 +90,19 @@ public final class ProgramSurveyMain {
             Path inputs,
             @Nullable MeasuredServer server) implements Closeable {
         void run(String script, int count) throws IOException, InterruptedException {
-            Path errors = directory.resolve("errors");
-            ProcessBuilder bash = new ProcessBuilder("bash", "-c", PRELUDE + script)
-                    .directory(directory.toFile())
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(errors.toFile());
+            Program bash = Program.of("bash", "-c", PRELUDE + script).in(directory);
             bash.environment()
                     .putAll(Map.of(
-                            "KV", LAUNCHER.toString(),
+                            "KV", Program.launcher(),
                             "N", Integer.toString(count),
                             "IN", inputs.resolve(Integer.toString(count)).toString(),
                             "SERVER", server == null ? "" : server.grpcAddress(),
                             "PORT", server == null ? "" : Integer.toString(server.redisPort())));
-            if (bash.start().waitFor() != 0) {
-                throw new IOException(script + " failed: " + Files.readString(errors));
-            }
+            bash.runSilently();
         }
 
         @Override
-        public void close() {
+        public void close() throws IOException {
             if (server != null) {
                 server.close();
             }
@@ -128,8 +120,7 @@ public final class ProgramSurveyMain {
             for (int count : survey.counts(List.of(COMMAND_LINE, CONNECTED, REDIS))) {
                 new Shell(true, inputs, inputs, null).run(INPUTS, count);
             }
-            Side<Shell> ours =
-                    in -> new Shell(true, in, inputs, MeasuredServer.ours(LAUNCHER, in.resolve("db"), false));
+            Side<Shell> ours = in -> new Shell(true, in, inputs, MeasuredServer.ours(in.resolve("db"), false));
             Side<Shell> redis = in -> new Shell(false, in, inputs, MeasuredServer.redis(in, false));
             survey.compare(
                     "command line; `ldb`",
@@ -139,13 +130,13 @@ public final class ProgramSurveyMain {
             survey.compare("`--connect`; `redis-cli`", ours, redis, CONNECTED);
             survey.compare("Redis protocol; Redis", ours, redis, REDIS);
         }
-        survey.compare("Java client; Lettuce", in -> SurveyClient.ours(LAUNCHER, in), SurveyClient::lettuce, REQUESTS);
-        survey.compare("jetcd, one node; etcd", in -> SurveyClient.node(LAUNCHER, in), SurveyClient::etcd, REQUESTS);
+        survey.compare("Java client; Lettuce", SurveyClient::ours, SurveyClient::lettuce, REQUESTS);
+        survey.compare("jetcd, one node; etcd", SurveyClient::node, SurveyClient::etcd, REQUESTS);
         System.out.printf(
                 Locale.ROOT,
                 "%nOne run after a warm-up, beside Redis %s and etcd %s. %s%n",
-                ProgramVersion.of("redis-server"),
-                ProgramVersion.of("etcd"),
+                Program.versionOf("redis-server"),
+                Program.versionOf("etcd"),
                 Provenance.of(machine, "benchmarks/run survey " + survey.sizes().get(0)));
     }
 

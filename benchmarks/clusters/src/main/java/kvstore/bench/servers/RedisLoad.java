@@ -3,6 +3,7 @@ package kvstore.bench.servers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import kvstore.bench.process.Program;
 
 /**
  * A {@code redis-benchmark} run with 50 clients, 100-byte values and 100,000 random keys.
@@ -42,11 +43,7 @@ record RedisLoad(String command, int together) {
                 "-t",
                 command,
                 "--csv");
-        Process process = new ProcessBuilder(line)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        List<String> printed = process.inputReader().lines().toList();
-        process.waitFor();
+        List<String> printed = Program.of(line).output().lines().toList();
         String name = '"' + command.toUpperCase(Locale.ROOT) + "\",\"";
         return printed.stream()
                 .filter(row -> row.startsWith(name))

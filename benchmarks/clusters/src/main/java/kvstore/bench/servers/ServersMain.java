@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import kvstore.bench.clusters.ProgramVersion;
 import kvstore.bench.clusters.ResultsSection;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
+import kvstore.bench.process.Program;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Provenance;
@@ -41,14 +41,12 @@ public final class ServersMain {
             new Row("SET, pipelines of 32", false, new RedisLoad("set", 32)),
             new Row("GET, pipelines of 32", false, new RedisLoad("get", 32)));
 
-    private final Path launcher;
     private final Path scratch;
     private final int rounds;
     private final double seconds;
     private final StringBuilder page = new StringBuilder();
 
-    private ServersMain(Path home, int rounds, double seconds) {
-        this.launcher = home.resolve("kv");
+    private ServersMain(int rounds, double seconds) {
         this.scratch = Path.of(System.getProperty("kvstore.bench.directory"));
         this.rounds = rounds;
         this.seconds = seconds;
@@ -60,8 +58,7 @@ public final class ServersMain {
         if (arguments.length > 2) {
             ExternalCpuLoad.requireNone();
         }
-        ResultsSection.writeOrPrint(
-                arguments, 2, new ServersMain(Path.of(System.getProperty("kvstore.home")), rounds, seconds).measure());
+        ResultsSection.writeOrPrint(arguments, 2, new ServersMain(rounds, seconds).measure());
     }
 
     private String measure() throws IOException, InterruptedException {
@@ -75,7 +72,7 @@ public final class ServersMain {
 
                 | commands a second | `redis-server` %s | `kv serve` | ours ÷ Redis | CPU µs per command: Redis | ours |
                 |---|---:|---:|---:|---:|---:|
-                """, ProgramVersion.of("redis-server")));
+                """, Program.versionOf("redis-server")));
         besideRedis(true);
         besideRedis(false);
         page.append(String.format(
@@ -93,8 +90,7 @@ public final class ServersMain {
     private void besideRedis(boolean forced) throws IOException, InterruptedException {
         try (ScratchDirectory directory = ScratchDirectory.in(scratch, "servers");
                 MeasuredServer redis = MeasuredServer.redis(directory.path().resolve("redis"), forced);
-                MeasuredServer ours =
-                        MeasuredServer.ours(launcher, directory.path().resolve("ours"), forced)) {
+                MeasuredServer ours = MeasuredServer.ours(directory.path().resolve("ours"), forced)) {
             List<Row> rows = ROWS.stream().filter(row -> row.forced() == forced).toList();
             for (Row row : rows) {
                 row.load().run(redis, 0); // also fills the store

@@ -8,15 +8,13 @@ import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import kvstore.bench.process.Program;
 import kvstore.bench.survey.Survey;
 import kvstore.io.Closing;
 import kvstore.net.KvClient;
@@ -35,14 +33,13 @@ record SurveyClient(
     private static final String ETCD_PORT = "18961";
     private static final String ETCD_URL = "http://127.0.0.1:" + ETCD_PORT;
     private static final String PEER_ADDRESS = "127.0.0.1:18962";
-    private static final int START_SECONDS = 120;
 
     private interface Connect {
         SurveyClient connect() throws IOException, InterruptedException;
     }
 
-    static SurveyClient ours(Path launcher, Path directory) throws IOException, InterruptedException {
-        MeasuredServer server = MeasuredServer.ours(launcher, directory, false);
+    static SurveyClient ours(Path directory) throws IOException, InterruptedException {
+        MeasuredServer server = MeasuredServer.ours(directory, false);
         return closingOnFailure(server, () -> {
             KvClient client = KvClient.connect(server.grpcAddress());
             return new SurveyClient(
@@ -64,42 +61,29 @@ record SurveyClient(
         });
     }
 
-    static SurveyClient node(Path launcher, Path directory) throws IOException, InterruptedException {
+    static SurveyClient node(Path directory) throws IOException, InterruptedException {
         return jetcd(
                 directory,
-                List.of(
-                        launcher.toString(),
-                        "node",
-                        "--data=db",
-                        "--new",
-                        "--address=" + PEER_ADDRESS,
-                        "--etcd-port=" + ETCD_PORT));
+                Program.kv("node", "--data=db", "--new", "--address=" + PEER_ADDRESS, "--etcd-port=" + ETCD_PORT));
     }
 
     static SurveyClient etcd(Path directory) throws IOException, InterruptedException {
         return jetcd(
                 directory,
-                List.of(
+                Program.of(
                         "etcd",
                         "--listen-client-urls=" + ETCD_URL,
                         "--advertise-client-urls=" + ETCD_URL,
                         "--listen-peer-urls=http://" + PEER_ADDRESS));
     }
 
-    private static SurveyClient jetcd(Path directory, List<String> command) throws IOException, InterruptedException {
-        Path log = directory.resolve("log");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-        builder.environment().remove("KV_JAVA_OPTS"); // the results must be those of the defaults
-        Process process =
-                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        MeasuredServer server = new MeasuredServer(command.get(0), process, 0, "");
+    private static SurveyClient jetcd(Path directory, Program program) throws IOException, InterruptedException {
+        Program.Server server = program.in(directory).serve(directory.resolve("log"));
         return closingOnFailure(server, () -> {
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
-            while (!isServing()) {
-                if (process.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() - deadline > 0) {
-                    throw new IOException(server.name() + " did not start: " + Files.readString(log));
-                }
-            }
+            server.await(() -> Program.of("etcdctl", "--endpoints=" + ETCD_URL, "get", "any")
+                            .run()
+                            .status()
+                    == 0);
             Client client = Client.builder().endpoints(ETCD_URL).build();
             KV keys = client.getKVClient();
             return new SurveyClient(
@@ -108,13 +92,6 @@ record SurveyClient(
                     client::close,
                     server);
         });
-    }
-
-    private static boolean isServing() throws IOException, InterruptedException {
-        ProcessBuilder get = new ProcessBuilder("etcdctl", "--endpoints=" + ETCD_URL, "get", "any")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        return get.start().waitFor() == 0;
     }
 
     private static SurveyClient closingOnFailure(Closeable server, Connect connect)

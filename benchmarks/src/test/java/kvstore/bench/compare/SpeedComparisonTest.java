@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class VerdictTest {
+class SpeedComparisonTest {
     @ParameterizedTest
     @CsvSource({"map, lsm, faster", "lsm, map, slower"})
     void oneOutlierAmongNineRunsDoesNotHideAWinner(String slow, String fast, String direction) {
@@ -175,12 +175,12 @@ class VerdictTest {
             results.contender(engine, 100);
         }
 
-        assertThat(Verdict.of(results.outcome()))
+        assertThat(SpeedComparison.of(results.outcome()))
                 .map(verdict -> verdict.other() + "/" + verdict.base())
                 .containsExactly(pairs.split(" ", -1));
     }
 
     private static String sentence(ComparisonResult outcome) {
-        return Verdict.of(outcome).get(0).sentence();
+        return SpeedComparison.of(outcome).get(0).sentence();
     }
 }

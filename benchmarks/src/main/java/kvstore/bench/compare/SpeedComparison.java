@@ -5,23 +5,23 @@ import java.util.List;
 import kvstore.bench.report.Estimate;
 
 /** A comparison of two contenders in one workload. The ratio is that of the two printed rates. */
-record Verdict(ComparisonResult outcome, String figure, String base, String other) {
+record SpeedComparison(ComparisonResult outcome, String figure, String base, String other) {
     static final String LEGEND =
             "A cause is named only if its measured time accounts for most of the gap. The cost of an"
                     + " observed difference was not measured.";
 
     private static final double SAME = 1.05;
 
-    /** Returns the verdicts that compare each contender with its baselines, for every workload. */
-    static List<Verdict> of(ComparisonResult outcome) {
-        List<Verdict> verdicts = new ArrayList<>();
+    /** Returns the comparisons of each contender with its baselines, for every workload. */
+    static List<SpeedComparison> of(ComparisonResult outcome) {
+        List<SpeedComparison> comparisons = new ArrayList<>();
         List<Baselines.Pair> pairs =
                 Baselines.of(outcome.names().stream().map(outcome::entrant).toList());
         for (String figure : outcome.metrics()) {
-            pairs.forEach(pair -> verdicts.add(new Verdict(
+            pairs.forEach(pair -> comparisons.add(new SpeedComparison(
                     outcome, figure, pair.baseline().name(), pair.contender().name())));
         }
-        return verdicts;
+        return comparisons;
     }
 
     /** Returns a sentence such as {@code lsm writes 1.7× slower than map}, with any cause. */
