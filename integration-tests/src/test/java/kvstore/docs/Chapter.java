@@ -2,27 +2,25 @@ package kvstore.docs;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A chapter of the learning path: the page {@code docs/weekN/NN-name.md} and its sections.
+ * A chapter of a week, {@code docs/weekN/NN-name.md}, or a part of its deeper track, with its sections.
  *
  * @param sections the lines under each second-level heading, in order; a repeated heading appears once
  */
 record Chapter(Page page, int week, int number, Map<String, List<String>> sections) {
-    private static final Pattern FILE = Pattern.compile("docs/week([0-9]+)/([0-9]{2})-[a-z0-9-]+\\.md");
+    private static final Pattern FILE = Pattern.compile("docs/(?:deeper/)?week([0-9]+)/([0-9]{2})-[a-z0-9-]+\\.md");
     private static final String HEADING = "## ";
 
-    /** Returns all chapters in reading order. */
+    /** Returns the chapters of the weeks in reading order, and then the parts of the deeper track. */
     static List<Chapter> all() throws IOException {
         List<Chapter> chapters = new ArrayList<>();
         for (Page page : Documentation.pages()) {
@@ -32,23 +30,18 @@ record Chapter(Page page, int week, int number, Map<String, List<String>> sectio
                         page, Integer.parseInt(file.group(1)), Integer.parseInt(file.group(2)), sectionsOf(page)));
             }
         }
-        chapters.sort(Comparator.comparingInt(Chapter::week).thenComparingInt(Chapter::number));
+        chapters.sort(Comparator.comparing(Chapter::isDeeper)
+                .thenComparingInt(Chapter::week)
+                .thenComparingInt(Chapter::number));
         return chapters;
     }
 
-    /** Returns all chapters, each followed by its tuned page. */
-    static List<Chapter> allWithTunedPages() throws IOException {
-        List<Chapter> pages = new ArrayList<>();
-        for (Chapter chapter : all()) {
-            pages.add(chapter);
-            chapter.tunedPage().ifPresent(pages::add);
-        }
-        return pages;
-    }
-
-    /** Returns the chapters by week number, omitting weeks without chapters. */
-    static Map<Integer, List<Chapter>> byWeek() throws IOException {
-        return all().stream().collect(Collectors.groupingBy(Chapter::week, LinkedHashMap::new, Collectors.toList()));
+    /** Returns the chapters of each directory. */
+    static List<List<Chapter>> byDirectory() throws IOException {
+        return List.copyOf(all().stream()
+                .collect(Collectors.groupingBy(
+                        chapter -> chapter.page().file().resolveSibling(""), LinkedHashMap::new, Collectors.toList()))
+                .values());
     }
 
     private static Map<String, List<String>> sectionsOf(Page page) throws IOException {
@@ -80,19 +73,8 @@ record Chapter(Page page, int week, int number, Map<String, List<String>> sectio
                 .toList();
     }
 
-    /** Whether the whole chapter belongs to the deeper track. */
-    boolean isOptional() {
-        return spokenLines().get(2).startsWith("*Optional:");
-    }
-
-    /** Returns the page that continues this chapter on the deeper track, if there is one. */
-    Optional<Chapter> tunedPage() throws IOException {
-        Path file = page.file().resolveSibling("tuned-" + fileName());
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
-        Page tuned = Page.read(file);
-        return Optional.of(new Chapter(tuned, week, number, sectionsOf(tuned)));
+    boolean isDeeper() {
+        return Documentation.name(page).startsWith("docs/deeper/");
     }
 
     String fileName() {

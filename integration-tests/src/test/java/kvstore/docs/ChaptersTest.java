@@ -34,7 +34,7 @@ class ChaptersTest {
     }
 
     static List<List<Chapter>> weeks() throws IOException {
-        return List.copyOf(Chapter.byWeek().values());
+        return Chapter.byDirectory();
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class ChaptersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("kvstore.docs.Chapter#allWithTunedPages")
+    @MethodSource("chapters")
     void testsThatAreNamedExist(Chapter chapter) throws IOException {
         Map<String, List<Path>> sources = Documentation.sources();
         for (NamedTest test : NamedTest.in(chapter.spokenLines())) {
@@ -71,7 +71,7 @@ class ChaptersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("kvstore.docs.Chapter#allWithTunedPages")
+    @MethodSource("chapters")
     void sourcesThatAreNamedExist(Chapter chapter) throws IOException {
         Set<String> written = chapter.page().blocks().stream()
                 .map(block -> block.marker().replaceFirst("^file: ", ""))
@@ -99,7 +99,7 @@ class ChaptersTest {
     @Test
     void chapterPicturesAreValidDescribedAndSelfContained() throws Exception {
         DocumentBuilder parser = svgParser();
-        for (Chapter chapter : Chapter.allWithTunedPages()) {
+        for (Chapter chapter : Chapter.all()) {
             for (String line : chapter.spokenLines()) {
                 for (Links.Link link : Links.in(line)) {
                     if (link.to().endsWith(".svg") && !link.isElsewhere()) {
@@ -111,7 +111,7 @@ class ChaptersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("kvstore.docs.Chapter#allWithTunedPages")
+    @MethodSource("chapters")
     void bytesInPicturesAreThoseThatTheCommandsPrint(Chapter chapter) throws IOException {
         String printed = Files.readString(chapter.page().file());
         for (Links.Link link : Links.in(printed)) {

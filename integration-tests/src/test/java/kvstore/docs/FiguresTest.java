@@ -116,7 +116,7 @@ class FiguresTest {
                 new Statement("docs/contracts/errors.md", "1 byte to %s,", kibi(Limits.MAX_KEY_BYTES) + " KiB"),
                 new Statement("docs/contracts/errors.md", "0 bytes to %s,", mebi(Limits.MAX_VALUE_BYTES) + " MiB"),
                 new Statement("docs/contracts/errors.md", "a batch at most %s.", mebi(Limits.MAX_BATCH_BYTES) + " MiB"),
-                new Statement("docs/week1/tuned.md", "the memtable size (%s unless", mebi(memtable) + " MB"),
+                new Statement("docs/deeper/week1/README.md", "the memtable size (%s unless", mebi(memtable) + " MB"),
                 new Statement(
                         "docs/week2/01-table-to-the-byte.md", "a key of %s and", kibi(Limits.MAX_KEY_BYTES) + " KiB"),
                 new Statement(
@@ -128,12 +128,12 @@ class FiguresTest {
                         "one read of %s bytes",
                         String.format(Locale.ROOT, "%,d", chunk)),
                 new Statement(
-                        "docs/week2/tuned-02-memtable-and-versions.md", "a memtable of %s is", mebi(memtable) + " MB"),
+                        "docs/deeper/week2/02-memtable-and-versions.md", "a memtable of %s is", mebi(memtable) + " MB"),
                 new Statement(
-                        "docs/week3/02-blocks-and-compression.md",
+                        "docs/deeper/week3/02-blocks-and-compression.md",
                         "whole entries, some %s before compression",
                         kibi(block) + " KiB"),
-                new Statement("docs/week3/03-cache.md", "The cache has %s.", mebi(cache) + " MiB"),
+                new Statement("docs/deeper/week3/03-cache.md", "The cache has %s.", mebi(cache) + " MiB"),
                 new Statement("docs/glossary.md", "some %s of a table of format 2", kibi(block) + " KiB"),
                 new Statement(
                         "docs/glossary.md",

@@ -26,7 +26,7 @@ class SolutionBoxesTest {
     void solutionBoxShowsEveryLineOfOneExercise() throws IOException {
         List<List<String>> solutions = solutions();
         List<String> incomplete = new ArrayList<>();
-        for (Chapter chapter : Chapter.allWithTunedPages()) {
+        for (Chapter chapter : Chapter.all()) {
             String text = Files.readString(chapter.page().file());
             BOX.matcher(text).results().forEach(box -> {
                 List<String> shown = CODE.matcher(box.group(1))

@@ -121,8 +121,8 @@ class SiteIT {
             strings = {
                 "index.html",
                 "docs/week1/01-record-layout.html",
-                "docs/week2/05-skip-list.html",
-                "docs/week3/05-compaction.html",
+                "docs/deeper/week2/05-skip-list.html",
+                "docs/week3/04-compaction.html",
                 "docs/benchmarks/report.html",
                 "docs/formats/log.html",
                 "store/wal/src/main/java/kvstore/wal/LogFormat.java.html"

@@ -11,10 +11,10 @@ import kvstore.bench.compare.TrendMetric.Count;
  * @param page the beginning of the chapter's path in {@code docs}, such as {@code week2/01} or {@code week2/own-lsm}
  */
 record Cause(String className, String page) {
-    private static final Cause COMPRESSION = new Cause("BlockCodec", "week3/02");
-    private static final Cause FILTER = new Cause("BloomFilter", "week3/tuned-01");
-    private static final Cause TIERS = new Cause("TieredPicker", "week3/tuned-05");
-    private static final Cause CACHE = new Cause("BlockCache", "week3/03");
+    private static final Cause COMPRESSION = new Cause("BlockCodec", "deeper/week3/02");
+    private static final Cause FILTER = new Cause("BloomFilter", "deeper/week3/01");
+    private static final Cause TIERS = new Cause("TieredPicker", "deeper/week3/05");
+    private static final Cause CACHE = new Cause("BlockCache", "deeper/week3/03");
     private static final Cause FSYNC_BUDGET = new Cause("GroupCommit", "week1/fsync-budget");
 
     /** @param metric the evidence for the finding */
@@ -26,7 +26,7 @@ record Cause(String className, String page) {
         }
         boolean sharesFsyncs = metric == Count.FSYNCS && own.week() == base.week();
         if (sharesFsyncs && !own.isOwnDesign()) {
-            return own.isSimple() ? FSYNC_BUDGET : new Cause("Committer", "week1/04");
+            return own.isSimple() ? FSYNC_BUDGET : new Cause("Committer", "deeper/week1/04");
         }
         if (own.engine().equals("leveled")) {
             boolean tiered = own.compaction().equals("tiered");
@@ -64,8 +64,8 @@ record Cause(String className, String page) {
             case "simple-lsm", "simple-leveled" -> ofSimpleTree(topic, engine.equals("simple-leveled"));
             case "map" ->
                 switch (topic) {
-                    case MEMORY, GETS, SCANS -> new Cause("VersionedMap", "week1/05");
-                    case RECOVERY, WRITES, SPACE -> new Cause("LogRewrite", "week1/05");
+                    case MEMORY, GETS, SCANS -> new Cause("VersionedMap", "deeper/week1/05");
+                    case RECOVERY, WRITES, SPACE -> new Cause("LogRewrite", "deeper/week1/05");
                 };
             default -> ofTunedTree(topic, engine.equals("leveled"));
         };
@@ -75,31 +75,32 @@ record Cause(String className, String page) {
         return switch (topic) {
             case MEMORY -> new Cause("SSTable", "week2/01");
             case RECOVERY -> new Cause("SimpleLsm", "week2/03");
-            case GETS -> levels ? new Cause("Version", "week3/05") : new Cause("TableStack", "week2/03");
-            case SCANS -> levels ? new Cause("Version", "week3/05") : new Cause("MergeIterator", "week2/04");
+            case GETS -> levels ? new Cause("Version", "week3/04") : new Cause("TableStack", "week2/03");
+            case SCANS -> levels ? new Cause("Version", "week3/04") : new Cause("MergeIterator", "week2/04");
             case WRITES ->
                 levels ? new Cause("CompactionPolicy", "week3/write-budget") : new Cause("SimpleLsm", "week2/03");
-            case SPACE -> levels ? new Cause("LeveledTables", "week3/05") : new Cause("TableStack", "week2/03");
+            case SPACE -> levels ? new Cause("LeveledTables", "week3/04") : new Cause("TableStack", "week2/03");
         };
     }
 
     private static Cause ofTunedTree(Topic topic, boolean levels) {
         return switch (topic) {
-            case MEMORY -> levels ? CACHE : new Cause("SparseIndex", "week2/tuned-01");
-            case RECOVERY -> new Cause("LsmRecovery", "week2/tuned-03");
-            case GETS -> levels ? new Cause("Levels", "week3/tuned-05") : new Cause("SsTable", "week2/tuned-01");
-            case SCANS -> levels ? new Cause("Levels", "week3/tuned-05") : new Cause("MergingCursor", "week2/tuned-04");
+            case MEMORY -> levels ? CACHE : new Cause("SparseIndex", "deeper/week2/01");
+            case RECOVERY -> new Cause("LsmRecovery", "deeper/week2/03");
+            case GETS -> levels ? new Cause("Levels", "deeper/week3/05") : new Cause("SsTable", "deeper/week2/01");
+            case SCANS ->
+                levels ? new Cause("Levels", "deeper/week3/05") : new Cause("MergingCursor", "deeper/week2/04");
             case WRITES, SPACE ->
-                levels ? new Cause("LeveledPicker", "week3/tuned-05") : new Cause("Flusher", "week2/tuned-03");
+                levels ? new Cause("LeveledPicker", "deeper/week3/05") : new Cause("Flusher", "deeper/week2/03");
         };
     }
 
-    /** Returns text such as {@code SSTable, chapter 2.1}, {@code Flusher, tuned 2.3} or {@code OwnLsm, own-lsm}. */
+    /** Returns text such as {@code SSTable, chapter 2.1}, {@code Flusher, deeper 2.3} or {@code OwnLsm, own-lsm}. */
     @Override
     public String toString() {
         return className + ", "
-                + page.replaceFirst("week(.)/0", "chapter $1.")
-                        .replaceFirst("week(.)/tuned-0", "tuned $1.")
+                + page.replaceFirst("deeper/week(.)/0", "deeper $1.")
+                        .replaceFirst("week(.)/0", "chapter $1.")
                         .replaceFirst("week./(.*)", "$1");
     }
 }

@@ -61,7 +61,7 @@ class CauseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"week2/01, chapter 2.1", "week3/tuned-05, tuned 3.5", "week2/own-lsm, own-lsm"})
+    @CsvSource({"week2/01, chapter 2.1", "deeper/week3/05, deeper 3.5", "week2/own-lsm, own-lsm"})
     void chapterIsPrintedBriefly(String page, String printed) {
         assertThat(new Cause("Class", page)).hasToString("Class, " + printed);
     }

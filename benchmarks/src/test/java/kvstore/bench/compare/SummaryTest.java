@@ -32,7 +32,7 @@ class SummaryTest {
     void eachFindingHasItsEvidenceItsClassAndItsChapter() {
         assertThat(summary(GROWING).replaceAll(" +", " ")).contains("""
                 leveled against lsm:
-                 gain scans 3 vs 28 files read (9.3×) Levels, tuned 3.5
+                 gain scans 3 vs 28 files read (9.3×) Levels, deeper 3.5
                 """);
     }
 
@@ -45,7 +45,7 @@ class SummaryTest {
                 .contender("leveled:filter=0", 1e5, 1e5, 1e5)
                 .outcome();
 
-        assertThat(summary(outcome)).containsPattern("cost scans .* BloomFilter, tuned 3.1");
+        assertThat(summary(outcome)).containsPattern("cost scans .* BloomFilter, deeper 3.1");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package kvstore.site;
 
-import static java.util.Objects.requireNonNull;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -15,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The order of the pages: the start pages, the weeks, the pages linked from the documentation index (ordered by their
+ * The order of the pages: the start pages, the weeks, the deeper track, the pages linked from the documentation index (ordered by their
  * last link), and the modules. A week lists its part of the {@link MainPath} first. Unlinked pages go at the end of
  * their part.
  */
@@ -28,6 +26,8 @@ final class ReadingOrder {
     }
 
     private static final Pattern WEEK = Pattern.compile("docs/week([0-9]+)/.+");
+    private static final Pattern DEEPER_WEEK = Pattern.compile("docs/deeper/week([0-9]+)/.+");
+    private static final String DEEPER = "docs/deeper/README.md";
     private static final Pattern NUMBERED = Pattern.compile("[0-9]+-.+");
 
     private final Map<String, MarkdownPage> pages;
@@ -42,7 +42,10 @@ final class ReadingOrder {
         this.mainPath = MainPath.of(pages);
         this.rest = new LinkedHashSet<>(pages.keySet().stream().sorted().toList());
         parts.add(new Part("Begin here", taken(List.of(Repository.FIRST_PAGE, Repository.MAP))));
-        weeks().forEach((week, chapters) -> parts.add(new Part("Week " + week, taken(chapters))));
+        weeks(WEEK).forEach((week, chapters) -> parts.add(new Part("Week " + week, taken(chapters))));
+        List<String> deeper = new ArrayList<>(List.of(DEEPER));
+        weeks(DEEPER_WEEK).values().forEach(deeper::addAll);
+        parts.add(new Part("Deeper track", taken(deeper)));
         parts.add(new Part("Reference", taken(reference())));
         parts.add(new Part("Modules", taken(List.copyOf(rest))));
         parts.removeIf(part -> part.pages().isEmpty());
@@ -55,19 +58,7 @@ final class ReadingOrder {
 
     /** Returns the successor that a page names itself, or else the next page of the parts. */
     Optional<String> next(MarkdownPage page) {
-        return MainPath.after(page).filter(pages::containsKey).or(() -> nextOfTheParts(page));
-    }
-
-    /** Skips the optional chapters that lead back to the page, as those of the last week do to the course's end. */
-    private Optional<String> nextOfTheParts(MarkdownPage page) {
-        List<String> later = all.subList(all.indexOf(page.path()) + 1, all.size());
-        int skipped = 0;
-        for (int i = 0; i < later.size(); i++) {
-            if (MainPath.after(requireNonNull(pages.get(later.get(i)))).equals(Optional.of(page.path()))) {
-                skipped = i + 1;
-            }
-        }
-        return later.stream().skip(skipped).findFirst();
+        return MainPath.after(page).filter(pages::containsKey).or(() -> neighbour(all, page, 1));
     }
 
     /** Returns the previous page of the main path, or else the previous page of the parts. */
@@ -86,10 +77,10 @@ final class ReadingOrder {
         return wanted.stream().filter(rest::remove).toList();
     }
 
-    private SortedMap<Integer, List<String>> weeks() {
+    private SortedMap<Integer, List<String>> weeks(Pattern directories) {
         SortedMap<Integer, List<String>> weeks = new TreeMap<>();
         for (String page : rest) {
-            Matcher week = WEEK.matcher(page);
+            Matcher week = directories.matcher(page);
             if (week.matches()) {
                 weeks.computeIfAbsent(Integer.valueOf(week.group(1)), number -> new ArrayList<>())
                         .add(page);

@@ -35,6 +35,7 @@ class MainPathTest {
 
         assertThat(path)
                 .containsSubsequence(introductions)
+                .containsSequence("docs/week1/00-naive-store.md", "docs/week1/bytes.md")
                 .containsSubsequence("docs/week9/README.md", "docs/week9/project.md", "docs/week10/README.md")
                 .endsWith("docs/week10/finish.md");
     }

@@ -69,14 +69,19 @@ class ReadingOrderTest {
     }
 
     @Test
-    void lastPageDoesNotLeadToOptionalChaptersThatReturnToIt() {
-        page("docs/week1/README.md", "[first](01-record.md)");
-        page("docs/week1/01-record.md", "[next](project.md)");
-        page("docs/week1/02-tuning.md", "[next](project.md)");
-        page("docs/week1/project.md", "");
-        page("docs/glossary.md", "");
+    void deeperTrackFollowsTheWeeksInTheirOrder() {
+        page("docs/week1/README.md", "");
+        page("docs/deeper/README.md", "");
+        page("docs/deeper/week10/README.md", "");
+        page("docs/deeper/week2/01-table.md", "");
+        page("docs/deeper/week2/README.md", "");
 
-        assertThat(new ReadingOrder(pages).next(at("docs/week1/project.md"))).contains("docs/glossary.md");
+        assertThat(new ReadingOrder(pages).parts().get(1).pages())
+                .containsExactly(
+                        "docs/deeper/README.md",
+                        "docs/deeper/week2/README.md",
+                        "docs/deeper/week2/01-table.md",
+                        "docs/deeper/week10/README.md");
     }
 
     @Test

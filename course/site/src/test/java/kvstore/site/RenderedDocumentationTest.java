@@ -95,7 +95,7 @@ class RenderedDocumentationTest {
 
         assertThat(skipped)
                 .allMatch(file -> file.matches("docs/week[0-9]+/.+") && !file.endsWith("/index.html"))
-                .contains("docs/week5/tuned-01-which-server.html");
+                .contains("docs/week1/own-map.html");
     }
 
     private record Reference(String tag, String target) {

@@ -18,9 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a student can solve the exercises of each track in the order in which the chapters present them. */
 class ChapterOrderTest {
-    private static final Comparator<Task> CHAPTER_ORDER = Comparator.comparing(Task::track)
-            .thenComparing(task -> task.chapter().replace("/tuned-", "/"))
-            .thenComparingInt(Task::step);
+    private static final Comparator<Task> CHAPTER_ORDER =
+            Comparator.comparing(Task::track).thenComparing(Task::chapter).thenComparingInt(Task::step);
 
     @ParameterizedTest
     @EnumSource(Week.class)

@@ -47,7 +47,7 @@ class QuizCommandTest {
     void deeperTrackIsAskedOnlyOnRequest() {
         assertThat(run.input("\n".repeat(10)).kv("quiz", "week6", "--seed", "3"))
                 .isZero();
-        assertThat(run.output()).contains("Question 4 of 4").doesNotContain("deeper", "tuned-");
+        assertThat(run.output()).contains("Question 4 of 4").doesNotContain("deeper");
 
         assertThat(run.input("\n".repeat(10)).kv("quiz", "week6", "--seed", "3", "--deeper"))
                 .isZero();

@@ -84,7 +84,8 @@ class LearnCommandTest {
                         "Next: file-header")
                 .doesNotContain("Crc32c", "again: mvn", "  seed ", "promise: ");
         assertThat(learn("hint", "week1", "file-header")).isZero();
-        assertThat(run.output()).contains("Write each field", "new Crc32c()", "tuned-01-record-layout.md, step 1");
+        assertThat(run.output())
+                .contains("Write each field", "new Crc32c()", "deeper/week1/01-record-layout.md, step 1");
     }
 
     @Test
