@@ -42,6 +42,32 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The tests of all weeks share the checks. A module of their own would form a cycle with this one's tests. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <excludes>
+                <exclude>kvstore/simple/check/**</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>checks</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>checks</classifier>
+              <includes>
+                <include>kvstore/simple/check/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -38,6 +38,13 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>week1-wal</artifactId>
+      <version>${project.version}</version>
+      <classifier>checks</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>

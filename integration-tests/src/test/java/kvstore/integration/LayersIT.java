@@ -137,7 +137,7 @@ class LayersIT {
             .layer("txn")
             .definedBy("kvstore.txn..")
             .layer("directory")
-            .definedBy("kvstore.directory..", "kvstore.files..", "kvstore.clock..")
+            .definedBy("kvstore.directory..", "kvstore.memory..", "kvstore.files..", "kvstore.clock..")
             .layer("fields")
             .definedBy("kvstore.fields..")
             .layer("api")

@@ -11,7 +11,7 @@ public final class OwnRaft implements NodeFactory {
     @Override
     public Node start(String self, Stored stored, Timeouts timeouts, Settings settings) {
         // exercise week7/own-raft
-        return new kvstore.raft.sim.GuidedNode(self, stored, timeouts, settings);
+        return new kvstore.raft.store.GuidedNode(new kvstore.raft.RaftNode(self, stored, timeouts, settings));
         // exercise ends
     }
 }

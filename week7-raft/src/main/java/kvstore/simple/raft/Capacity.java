@@ -6,6 +6,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
+import kvstore.memory.ScratchStore;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Handler;
 
@@ -49,7 +50,7 @@ public final class Capacity {
      * The lock allows one copy at a time.
      */
     synchronized boolean wouldGrow(Command command, Function<KeyValueStore, Handler> stateMachine) throws IOException {
-        ScratchStore copy = new ScratchStore(state);
+        ScratchStore copy = new ScratchStore(state, FULL);
         long before = measure(copy, CLIENT_KEYS);
         try {
             stateMachine.apply(copy).handle(command);

@@ -1,4 +1,4 @@
-package kvstore.simple.raft;
+package kvstore.memory;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,11 +20,14 @@ import kvstore.codec.OperationCursor;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
-/** An in-memory copy of a node's state, for the dry run of a command. Not thread-safe. */
-final class ScratchStore implements KeyValueStore, Snapshot {
+/** An in-memory copy of a store's contents, for the dry run of a command. Not thread-safe. */
+public final class ScratchStore implements KeyValueStore, Snapshot {
     private final NavigableMap<byte[], byte[]> pairs = new TreeMap<>(Arrays::compareUnsigned);
+    private final String reason;
 
-    ScratchStore(Reader state) throws IOException {
+    /** @param reason why the caller makes a dry run, for the message of an operation that needs files */
+    public ScratchStore(Reader state, String reason) throws IOException {
+        this.reason = reason;
         try (Cursor cursor = state.scan(KeyRange.all())) {
             while (cursor.next()) {
                 pairs.put(cursor.key(), cursor.value());
@@ -107,7 +110,7 @@ final class ScratchStore implements KeyValueStore, Snapshot {
 
     @Override
     public Snapshot snapshot() throws IOException {
-        return new ScratchStore(this);
+        return new ScratchStore(this, reason);
     }
 
     @Override
@@ -125,8 +128,8 @@ final class ScratchStore implements KeyValueStore, Snapshot {
         throw hasNoFiles();
     }
 
-    private static UnsupportedOperationException hasNoFiles() {
-        return new UnsupportedOperationException("the store accepts only commands on keys: " + Capacity.FULL);
+    private UnsupportedOperationException hasNoFiles() {
+        return new UnsupportedOperationException("the store accepts only commands on keys: " + reason);
     }
 
     @Override

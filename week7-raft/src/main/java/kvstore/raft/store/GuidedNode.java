@@ -1,24 +1,14 @@
-package kvstore.raft.sim;
+package kvstore.raft.store;
 
 import java.util.List;
 import kvstore.raft.Effect;
 import kvstore.raft.Event;
 import kvstore.raft.RaftNode;
 import kvstore.raft.Role;
-import kvstore.raft.Settings;
-import kvstore.raft.Stored;
-import kvstore.raft.Timeouts;
-import kvstore.raft.store.Node;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the chapters' {@link RaftNode} to {@link Node}, so that it is held to the same contract as a student's design. */
-public final class GuidedNode implements Node {
-    private final RaftNode node;
-
-    public GuidedNode(String self, Stored stored, Timeouts timeouts, Settings settings) {
-        this.node = new RaftNode(self, stored, timeouts, settings);
-    }
-
+public record GuidedNode(RaftNode node) implements Node {
     @Override
     public List<Effect> step(Event event) {
         return node.step(event);
