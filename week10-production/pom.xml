@@ -28,6 +28,14 @@
       <artifactId>week4-network</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week7-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week9-cluster</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>

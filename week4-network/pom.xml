@@ -28,6 +28,10 @@
       <artifactId>week1-wal</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week3-compaction</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>

@@ -454,7 +454,11 @@ class LayersIT {
                     "kvstore.fork",
                     "kvstore.suite",
                     "kvstore.programs",
-                    "kvstore.waiting")
+                    "kvstore.waiting",
+                    "kvstore.simple.launch", // the programs of weeks 9 and 10
+                    "kvstore.simple.store")
+            .and()
+            .haveNameNotMatching("kvstore\\.simple\\.server\\.(ServerMain|Invocation)")
             .should(ACCESS_STANDARD_STREAMS)
             .as("libraries print nothing");
 

@@ -21,12 +21,12 @@ import kvstore.course.launch.Deployment;
 import kvstore.course.launch.Program;
 import kvstore.course.learn.Watchdog;
 import kvstore.course.learn.Week;
-import kvstore.course.standalone.ServiceProcess;
 import kvstore.io.RealDisk;
 import kvstore.simple.operations.PasswordFile;
 import kvstore.simple.operations.PasswordHash;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Reply;
+import kvstore.simple.store.ServiceProcess;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,14 +9,13 @@ import java.util.stream.IntStream;
 import kvstore.course.learn.Week;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
-import kvstore.course.standalone.ServerEngine;
-import kvstore.course.standalone.ServiceProcess;
 import kvstore.simple.cluster.Groups;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.ServerMain;
 import kvstore.simple.sharding.RouterMain;
+import kvstore.simple.store.ServiceProcess;
 import kvstore.simple.versions.VersionsMain;
 
 /** The names, ports and arguments of each week's processes. */
@@ -134,8 +133,8 @@ final class Layout {
 
     private LocalProcess process(String name, String main, boolean isOptional, List<Integer> ports, int... peers) {
         Path store = directory.resolve(name).resolve("store");
-        List<String> arguments = new ArrayList<>(List.of(
-                main, ServerEngine.class.getName(), store.toAbsolutePath().toString()));
+        List<String> arguments =
+                new ArrayList<>(List.of(main, store.toAbsolutePath().toString()));
         ports.forEach(port -> arguments.add(port.toString()));
         IntStream.of(peers).forEach(port -> arguments.add(Integer.toString(port)));
         return new LocalProcess(name, store, ports, arguments, isOptional);

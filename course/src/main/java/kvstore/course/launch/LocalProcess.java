@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kvstore.admin.cluster.NodeProcesses;
 import kvstore.course.learn.Watchdog;
-import kvstore.course.standalone.ServiceProcess;
 import kvstore.directory.FileNames;
 import kvstore.io.RealDisk;
 import kvstore.net.link.Sockets;
 import kvstore.net.link.Timeouts;
+import kvstore.simple.store.ServiceProcess;
 
 /**
  * One process of a {@link Deployment}. It is identified by the lock on its store, so no process ID can become stale.

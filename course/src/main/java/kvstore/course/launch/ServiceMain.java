@@ -2,8 +2,8 @@ package kvstore.course.launch;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import kvstore.course.standalone.ServiceNode;
-import kvstore.course.standalone.ServiceProcess;
+import kvstore.simple.store.ServiceNode;
+import kvstore.simple.store.ServiceProcess;
 
 /** The processes of week 10: a single server, or a node of the cluster in a subdirectory. */
 public final class ServiceMain {

@@ -22,15 +22,11 @@ import kvstore.StorageEngine;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.cli.command.Engines;
 import kvstore.cli.terminal.Failures;
-import kvstore.course.standalone.StartCluster;
-import kvstore.course.standalone.StartServer;
-import kvstore.course.standalone.StartService;
-import kvstore.course.standalone.StartServiceCluster;
-import kvstore.course.standalone.StartShardedService;
-import kvstore.course.standalone.StartShards;
 import kvstore.course.standalone.StartShell;
 import kvstore.io.RealDisk;
 import kvstore.simple.adapter.StoreFactory;
+import kvstore.simple.launch.ClusterMain;
+import kvstore.simple.launch.GroupMain;
 import kvstore.simple.leveled.SimpleLeveledFactory;
 import kvstore.simple.lsm.SimpleLsmFactory;
 import kvstore.simple.map.SimpleMapFactory;
@@ -38,6 +34,9 @@ import kvstore.simple.operations.PasswordFile;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.ServerMain;
 import kvstore.simple.sharding.RouterMain;
+import kvstore.simple.store.SingleGroupMain;
+import kvstore.simple.store.SingleServerMain;
+import kvstore.simple.store.StoreMain;
 
 /** Writes the student's main path as one Maven project that does not depend on the repository. */
 public final class Export {
@@ -114,7 +113,7 @@ public final class Export {
                 .orElse(Week.WEEK1);
         Class<?> main = switch (latest) {
             case WEEK1, WEEK2, WEEK3 -> StartShell.class;
-            case WEEK4, WEEK5, WEEK6 -> StartServer.class;
+            case WEEK4, WEEK5, WEEK6 -> ServerMain.class;
             case WEEK10 -> finishedService();
             default -> entryPointOf(latest);
         };
@@ -145,8 +144,8 @@ public final class Export {
         });
         entryPoints.addAll(services.values());
         weeks.forEach(week -> entryPoints.add(entryPointOf(week.week()).getName()));
-        if (main == StartShardedService.class) {
-            entryPoints.remove(StartShards.class.getName()); // it would serve the same directory without the password
+        if (main == StoreMain.class) {
+            entryPoints.remove(ClusterMain.class.getName()); // it would serve the same directory without the password
         }
         try (ScratchDirectory scratch = Compilation.scratch()) {
             ExportSources sources = new ExportSources(root, scratch.path(), notes);
@@ -190,9 +189,9 @@ public final class Export {
                 .map(ExportedWeek::week)
                 .toList();
         if (finished.contains(Week.WEEK9)) {
-            return StartShardedService.class;
+            return StoreMain.class;
         }
-        return finished.stream().anyMatch(Week::hasNodes) ? StartServiceCluster.class : StartService.class;
+        return finished.stream().anyMatch(Week::hasNodes) ? SingleGroupMain.class : SingleServerMain.class;
     }
 
     /** Returns the components that the student has written from an empty file, and that have passed. */
@@ -223,9 +222,9 @@ public final class Export {
             case WEEK4 -> ServerMain.class;
             case WEEK5 -> RouterMain.class;
             case WEEK6 -> ReplicaMain.class;
-            case WEEK7, WEEK8 -> StartCluster.class;
-            case WEEK10 -> StartService.class;
-            default -> StartShards.class;
+            case WEEK7, WEEK8 -> GroupMain.class;
+            case WEEK10 -> SingleServerMain.class;
+            default -> ClusterMain.class;
         };
     }
 }

@@ -112,7 +112,7 @@ final class ExportSources {
         add(root.resolve("common").resolve(MAIN), name -> !name.endsWith("package-info.java"));
         add(root.resolve("integration-tests/test-support").resolve(MAIN), name -> true);
         add(root.resolve(Week.WEEK7.module()).resolve(TEST), ExportSources::isOnMainPath); // week 8's copy lacks some
-        add(root.resolve("course").resolve(MAIN), name -> name.contains("/standalone/"));
+        add(root.resolve("course").resolve(MAIN), name -> name.contains("/standalone/")); // the shell
         for (Week week : Week.ofOwnStore()) {
             add(root.resolve(week.module()).resolve(MAIN), ExportSources::isOnMainPath);
             add(new Origins(week, root).support(), ExportSources::isOnMainPath);

@@ -1,5 +1,5 @@
 /**
- * The entry points of an exported store. They use only the code of the main path.
+ * The shell of an export of weeks 1 to 3, which have no program of their own. Later exports start a week's main class.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

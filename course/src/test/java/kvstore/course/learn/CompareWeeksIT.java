@@ -75,7 +75,10 @@ class CompareWeeksIT {
     @Test
     void processThatCrashesLeavesDashesAndItsStackTrace() throws IOException {
         student.solve(WEEK4);
-        Student.edit(student.source(WEEK4, "simple/server/ServerMain"), "args.length > 4", "true");
+        Student.edit(
+                student.source(WEEK4, "simple/server/ServerMain"),
+                "grpcPort.get\\(\\)",
+                "Integer.parseInt(\"no port\")");
 
         assertThat(compareMine(WEEK4)).as(run::errors).isEqualTo(ExitStatus.IO_ERROR);
 

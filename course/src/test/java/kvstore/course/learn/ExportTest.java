@@ -173,7 +173,7 @@ class ExportTest {
 
         assertThat(export()).as(run::errors).isZero();
 
-        assertThat(project.resolve("pom.xml")).content().contains("StartShards");
+        assertThat(project.resolve("pom.xml")).content().contains("ClusterMain");
         assertThat(new ExportedStore(project).verify()).contains("ProjectModelTest");
         assertReadmeExplains("client --> router");
     }

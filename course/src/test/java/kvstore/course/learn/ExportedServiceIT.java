@@ -66,7 +66,7 @@ class ExportedServiceIT {
         student.solve(Week.ofOwnStore().toArray(Week[]::new));
         export();
         assertThat(new ExportedStore(project).verify()).contains("ProjectModelTest", "SimpleOperationsTest");
-        assertThat(project.resolve("src/main/java/kvstore/course/standalone/StartShards.java"))
+        assertThat(project.resolve("src/main/java/kvstore/simple/launch/ClusterMain.java"))
                 .doesNotExist();
         Process store = startSharded();
         try (Client stranger = new Client(port);
@@ -152,7 +152,7 @@ class ExportedServiceIT {
 
         export();
 
-        assertThat(project.resolve("pom.xml")).content().contains("StartService<");
+        assertThat(project.resolve("pom.xml")).content().contains("SingleServerMain<");
         assertThat(project.resolve("README.md")).content().contains(PasswordFile.VARIABLE);
     }
 

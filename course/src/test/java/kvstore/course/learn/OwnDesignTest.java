@@ -12,10 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kvstore.StoreOptions;
 import kvstore.cli.Run;
-import kvstore.course.standalone.ServerEngine;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
 import kvstore.repeat.LongTest;
+import kvstore.simple.server.ServerEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -2,9 +2,9 @@ package kvstore.simple.server;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
-import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 
 /** The process of a server. It needs no shutdown, because every acknowledged write is already durable. */
@@ -15,28 +15,20 @@ public final class ServerMain {
     private ServerMain() {}
 
     public static void main(String[] args) throws IOException {
-        if (args.length < 3 || args.length > 4) {
-            throw new IllegalArgumentException("usage: ServerMain ENGINE_CLASS DIRECTORY PORT [GRPC_PORT]");
+        Invocation invocation = Invocation.of(args, "GRPC_PORT");
+        Optional<Integer> grpcPort = invocation.extra().map(Invocation::parsePort);
+        Handler commands = new Commands(openStore(invocation.directory()));
+        if (grpcPort.isPresent()) {
+            new GrpcService(commands).start(grpcPort.get());
         }
-        Handler commands = new Commands(openStore(args[0], args[1]));
-        if (args.length == 4) {
-            new GrpcService(commands).start(Integer.parseInt(args[3]));
-        }
-        Server.start(Integer.parseInt(args[2]), commands);
+        Server.start(invocation.port(), commands);
+        System.out.println("Listening on port " + invocation.port());
     }
 
-    /** Opens a store that fsyncs every write. The engine is loaded by name, because this module depends on none. */
-    public static KeyValueStore openStore(String engineClass, String directory) throws IOException {
+    /** Opens a store that fsyncs every write. */
+    public static KeyValueStore openStore(Path directory) throws IOException {
         StoreOptions options =
                 StoreOptions.defaults().withDurability(Durability.SYNC).withMemtableBytes(MEMTABLE_BYTES);
-        try {
-            StorageEngine engine = Class.forName(engineClass)
-                    .asSubclass(StorageEngine.class)
-                    .getConstructor()
-                    .newInstance();
-            return engine.open(Path.of(directory), options);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("cannot load the engine: class=" + engineClass, e);
-        }
+        return new ServerEngine().open(directory, options);
     }
 }

@@ -1,6 +1,7 @@
 package kvstore.simple.sharding;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,14 +18,14 @@ public final class RouterMain {
     private RouterMain() {}
 
     public static void main(String[] args) throws IOException {
-        if (args.length < 4) {
-            throw new IllegalArgumentException("usage: RouterMain ENGINE_CLASS DIRECTORY PORT SERVER_PORT...");
+        if (args.length < 3) {
+            throw new IllegalArgumentException("usage: RouterMain DIRECTORY PORT SERVER_PORT...");
         }
-        List<Integer> ports = Stream.of(args).skip(3).map(Integer::valueOf).toList();
+        List<Integer> ports = Stream.of(args).skip(2).map(Integer::valueOf).toList();
         Map<Integer, Client> clients = new ConcurrentHashMap<>();
-        KeyValueStore members = ServerMain.openStore(args[0], args[1]);
+        KeyValueStore members = ServerMain.openStore(Path.of(args[0]));
         Router router = new Router(members, ports, port -> clients.computeIfAbsent(port, Client::new));
-        Server.start(Integer.parseInt(args[2]), router);
+        Server.start(Integer.parseInt(args[1]), router);
     }
 
     /** Creates a router without a process or a port, for callers that connect the servers in memory. */

@@ -2,6 +2,7 @@ package kvstore.simple.replication;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
@@ -19,14 +20,14 @@ public final class ReplicaMain {
     private ReplicaMain() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
-        if (args.length < 3 || args.length > 4) {
-            throw new IllegalArgumentException("usage: ReplicaMain ENGINE_CLASS DIRECTORY PORT [STANDBY_PORT]");
+        if (args.length < 2 || args.length > 3) {
+            throw new IllegalArgumentException("usage: ReplicaMain DIRECTORY PORT [STANDBY_PORT]");
         }
-        int standbyPort = args.length == 4 ? Integer.parseInt(args[3]) : ReplicaLog.NO_STANDBY;
+        int standbyPort = args.length == 3 ? Integer.parseInt(args[2]) : ReplicaLog.NO_STANDBY;
         Map<Integer, Client> clients = new ConcurrentHashMap<>();
-        KeyValueStore store = ServerMain.openStore(args[0], args[1]);
+        KeyValueStore store = ServerMain.openStore(Path.of(args[0]));
         Replica replica = new Replica(store, standbyPort, port -> clients.computeIfAbsent(port, Client::new));
-        Server server = Server.start(Integer.parseInt(args[2]), replica);
+        Server server = Server.start(Integer.parseInt(args[1]), replica);
         try (server) { // a bug in replication ends the process
             tickForever(replica);
         }

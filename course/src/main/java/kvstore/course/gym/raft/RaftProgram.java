@@ -22,7 +22,6 @@ import kvstore.cli.command.Engines;
 import kvstore.course.gym.Message;
 import kvstore.course.gym.Workload;
 import kvstore.course.raft.node.RaftCluster;
-import kvstore.course.standalone.ServerEngine;
 import kvstore.raft.Effect.Answer;
 import kvstore.raft.Event;
 import kvstore.raft.Role;
@@ -31,6 +30,7 @@ import kvstore.raft.store.Replica;
 import kvstore.simple.raft.MessageCodec;
 import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.raft.NodeThread;
+import kvstore.simple.server.ServerEngine;
 
 /** A Raft node that exchanges messages as lines of text. Its log is kept in a directory and recovered on restart. */
 public final class RaftProgram implements Replica.Outside {

@@ -18,7 +18,6 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.admin.cluster.NodePorts;
 import kvstore.cli.command.Engines;
-import kvstore.course.standalone.ServerEngine;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
@@ -34,6 +33,7 @@ import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.raft.RaftServer;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Server;
+import kvstore.simple.server.ServerEngine;
 
 /** A local cluster of the course's Raft nodes. Each node is a separate process with its own subdirectory. */
 public final class RaftCluster {

@@ -1,4 +1,4 @@
-package kvstore.course.standalone;
+package kvstore.simple.store;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,6 +15,7 @@ import kvstore.simple.raft.RaftServer;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Reply;
+import kvstore.simple.server.ServerEngine;
 
 /** A Raft node of week 8 that authenticates what it forwards, and can be closed while it runs. */
 final class PeerNode implements Closeable {
@@ -50,7 +51,7 @@ final class PeerNode implements Closeable {
     void run(String label, Listener listener) throws IOException, InterruptedException {
         try {
             listener.start();
-            server.run(line -> System.out.println(label + " " + line), answer -> {});
+            server.run(line -> System.out.println(label + " " + line), _ -> {});
         } finally {
             ended.complete(true);
         }

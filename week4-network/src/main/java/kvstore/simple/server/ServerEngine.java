@@ -1,4 +1,4 @@
-package kvstore.course.standalone;
+package kvstore.simple.server;
 
 import java.io.IOException;
 import java.nio.file.Path;

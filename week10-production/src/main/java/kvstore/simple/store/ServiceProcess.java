@@ -1,4 +1,4 @@
-package kvstore.course.standalone;
+package kvstore.simple.store;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,8 +39,7 @@ public record ServiceProcess(String name, Path directory, int port, Path backups
     /** Starts a single server, on the store of week 4. */
     public void startServer() throws IOException {
         checkPassword(directory);
-        start(Backend.of(ServerMain.openStore(
-                ServerEngine.class.getName(), directory.resolve(STORE).toString())));
+        start(Backend.of(ServerMain.openStore(directory.resolve(STORE))));
     }
 
     /** Starts the service of an open backend, and stops it when the JVM exits. */

@@ -1,6 +1,5 @@
-package kvstore.course.standalone;
+package kvstore.simple.launch;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,14 +9,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import kvstore.KeyValueStore;
 import kvstore.simple.raft.ClusterFile;
-import kvstore.simple.raft.RaftServer;
-import kvstore.simple.server.Handler;
+import kvstore.simple.server.Invocation;
+import kvstore.simple.server.ServerEngine;
 
 /** The processes of a cluster. Each runs the same main class, with its name as the last argument. */
-final class LocalNodes {
+public final class LocalProcesses {
+    public static final String ROUTER = "router";
+
     private static final int GROUP_SIZE = 3;
     private static final long STOP_SECONDS = 30;
 
@@ -30,33 +29,47 @@ final class LocalNodes {
     /** The processes that have been started. The shutdown hook reads them. */
     private final Map<Member, Process> started = new ConcurrentHashMap<>();
 
-    private record Member(int port, Invocation.Program program, boolean isRouter) {}
+    /** The code of one process. */
+    @FunctionalInterface
+    public interface Program {
+        void run() throws IOException, InterruptedException;
+    }
 
-    LocalNodes(Invocation invocation) {
+    /** The code of a Raft node's process. */
+    @FunctionalInterface
+    public interface NodeProgram {
+        void run(Node node) throws IOException, InterruptedException;
+    }
+
+    /**
+     * A Raft node.
+     *
+     * @param directory the directory of its group
+     * @param name its name in the group, such as {@code n1}
+     * @param label the name of its process, such as {@code g2n1}
+     */
+    public record Node(Path directory, String name, String label, int port) {}
+
+    private record Member(int port, Program program, boolean isRouter) {}
+
+    public LocalProcesses(Invocation invocation) {
         this.invocation = invocation;
     }
 
-    void addRouter(String name, int port, Invocation.Program program) {
-        members.put(name, new Member(port, program, true));
+    /** Adds the router, on the first port. Its groups must follow, beginning with {@code g1}. */
+    public void addRouter(Program program) throws IOException {
+        if (!ClusterFile.isIn(invocation.directory().resolve("g1"))) {
+            ClusterFile.requireEmpty(invocation.directory());
+        }
+        members.put(ROUTER, new Member(invocation.port(), program, true));
     }
 
     /**
      * Adds the nodes of a Raft group, and creates their files on the first start.
      *
-     * @param group the subdirectory, and the prefix of the nodes' names
+     * @param group the subdirectory, and the prefix of the nodes' labels; empty if there is no router
      */
-    void addGroup(String group, int firstPort, Function<KeyValueStore, Handler> commands) throws IOException {
-        Path directory = invocation.directory().resolve(group);
-        addNodes(group, firstPort, name -> _ -> {
-            try (RaftServer node = new RaftServer(directory, name, new ServerEngine(), commands)) {
-                node.listen();
-                node.run(line -> System.out.println(group + name + " " + line), answer -> {});
-            }
-        });
-    }
-
-    /** Like {@link #addGroup}, with the program of each node by its name in the group. */
-    void addNodes(String group, int firstPort, Function<String, Invocation.Program> programs) throws IOException {
+    public void addGroup(String group, int firstPort, NodeProgram program) throws IOException {
         Path directory = invocation.directory().resolve(group);
         int basePort = firstPort - ClusterFile.REDIS_PORT_DISTANCE;
         ClusterFile cluster = ClusterFile.isIn(directory)
@@ -67,13 +80,14 @@ final class LocalNodes {
                     + (invocation.port() + cluster.firstPort() - basePort) + "; pass that port, or another directory");
         }
         for (String name : cluster.names()) {
-            members.put(group + name, new Member(cluster.redisPort(name), programs.apply(name), false));
+            Node node = new Node(directory, name, group + name, cluster.redisPort(name));
+            members.put(node.label(), new Member(node.port(), () -> program.run(node), false));
         }
     }
 
     /** Runs the named process in this JVM, or else all processes as its children. */
-    void run(Class<?> main) throws IOException, InterruptedException {
-        String name = invocation.process();
+    public void run(Class<?> main) throws IOException, InterruptedException {
+        String name = invocation.extra().orElse(null);
         if (name == null) {
             runAll(main);
             return;
@@ -83,7 +97,7 @@ final class LocalNodes {
             throw new IllegalArgumentException(
                     "there is no process '" + name + "', only " + String.join(", ", members.keySet()));
         }
-        member.program().run(invocation);
+        member.program().run();
     }
 
     private void runAll(Class<?> main) throws IOException {
@@ -106,9 +120,8 @@ final class LocalNodes {
 
     private List<String> commandOf(Class<?> main, String name) {
         List<String> command = new ArrayList<>();
-        if (File.separatorChar == '/') {
-            // A terminal sends Ctrl-C to all processes at once. The children ignore it, and stopAll stops them in
-            // order.
+        if (invocation.directory().getFileSystem().getSeparator().equals("/")) {
+            // Ctrl-C reaches all processes at once. The children ignore it, and stopAll stops them in order.
             command.addAll(List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
         }
         command.addAll(List.of(

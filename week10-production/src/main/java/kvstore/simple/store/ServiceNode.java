@@ -1,4 +1,4 @@
-package kvstore.course.standalone;
+package kvstore.simple.store;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
