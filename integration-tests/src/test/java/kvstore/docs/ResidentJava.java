@@ -1,6 +1,7 @@
 package kvstore.docs;
 
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -59,9 +60,17 @@ final class ResidentJava {
         ClassLoader above = usesStore ? ResidentJava.class.getClassLoader() : ClassLoader.getPlatformClassLoader();
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {classes.toUri().toURL()}, above)) {
-            Method main = loader.loadClass(name).getDeclaredMethod("main", String[].class);
+            Class<?> program = loader.loadClass(name);
+            Constructor<?> constructor = program.getDeclaredConstructor();
+            Method main = Stream.of(program.getDeclaredMethods())
+                    .filter(method -> method.getName().equals("main"))
+                    .findFirst()
+                    .orElseThrow(NoSuchMethodException::new);
+            constructor.setAccessible(true);
             main.setAccessible(true);
-            main.invoke(null, (Object) arguments.toArray(String[]::new));
+            Object[] parameters =
+                    main.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments.toArray(String[]::new)};
+            main.invoke(constructor.newInstance(), parameters);
             return 0;
         } catch (InvocationTargetException e) {
             System.err.print("Exception in thread \"main\" ");
