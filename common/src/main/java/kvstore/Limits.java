@@ -23,7 +23,7 @@ public final class Limits {
     /** The maximum number of distinct entries that a transaction reads. A get or scan that finds nothing counts as one. */
     public static final int MAX_TRANSACTION_READS = 10_000;
 
-    private static final Duration LONGEST = Duration.ofMillis(ExpiringValue.MOST_MILLIS);
+    private static final Duration LONGEST = Duration.ofMillis(ExpiringValue.MAX_MILLIS);
 
     private Limits() {}
 
@@ -70,6 +70,6 @@ public final class Limits {
                     "a time to live must be at least one millisecond; to remove an entry, delete it: timeToLive="
                             + timeToLive);
         }
-        return timeToLive.compareTo(LONGEST) > 0 ? ExpiringValue.MOST_MILLIS : timeToLive.toMillis();
+        return timeToLive.compareTo(LONGEST) > 0 ? ExpiringValue.MAX_MILLIS : timeToLive.toMillis();
     }
 }

@@ -15,7 +15,7 @@ import kvstore.codec.Operations;
  * <p><b>Threads.</b> Not thread-safe. A batch is also in use during {@link KeyValueStore#write}.
  */
 public final class WriteBatch {
-    private static final Instant LATEST = Instant.ofEpochMilli(ExpiringValue.MOST_MILLIS);
+    private static final Instant LATEST = Instant.ofEpochMilli(ExpiringValue.MAX_MILLIS);
 
     final Operations operations = new Operations();
 

@@ -28,7 +28,7 @@ public final class ExpiringValue {
     public static final long NEVER = Long.MAX_VALUE;
 
     /** The maximum TTL: effectively forever, yet small enough that a deadline does not overflow. */
-    public static final long MOST_MILLIS = 1L << 61;
+    public static final long MAX_MILLIS = 1L << 61;
 
     private static final long MARK = 0x27EBDE29CBB131ACL;
     private static final long REST_OF_MARK = 0xAA84B8A097554140L;

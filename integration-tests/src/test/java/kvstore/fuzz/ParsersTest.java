@@ -144,7 +144,7 @@ public class ParsersTest {
         SimulatedDisk disk = SmallStore.diskWith(FILE, bytes);
         FieldList fields = new FieldList(bytes);
         try (ReadFile file = disk.openRead(FILE)) {
-            AllowedErrors.allowed(() -> kind.cut(disk, FILE, file, fields));
+            AllowedErrors.allowed(() -> kind.split(disk, FILE, file, fields));
         }
         fields.requireWhole();
     }

@@ -5,13 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 
 /** Collects the fields of an in-memory file, and checks that they are contiguous. */
 public final class FieldList implements FieldSink {
     private final byte[] bytes;
     private final List<String> lines = new ArrayList<>();
-    private final List<Verdict> verdicts = new ArrayList<>();
+    private final List<Validity> validities = new ArrayList<>();
     private long end;
 
     public FieldList(byte[] bytes) {
@@ -29,8 +29,8 @@ public final class FieldList implements FieldSink {
         require(field.offset() == end && field.end() <= bytes.length, "there is " + field);
         end = field.end();
         byte[] of = Arrays.copyOfRange(bytes, (int) field.offset(), (int) field.end());
-        verdicts.add(field.verdict());
-        lines.add(field.name() + " " + field.type().show(of, of.length) + " " + field.note() + field.verdict());
+        validities.add(field.validity());
+        lines.add(field.name() + " " + field.type().show(of, of.length) + " " + field.note() + field.validity());
     }
 
     @Override
@@ -48,8 +48,11 @@ public final class FieldList implements FieldSink {
         return lines;
     }
 
-    public Verdict.Kind worst() {
-        return verdicts.stream().map(Verdict::kind).max(Verdict.Kind::compareTo).orElse(Verdict.Kind.NONE);
+    public Validity.Kind worst() {
+        return validities.stream()
+                .map(Validity::kind)
+                .max(Validity.Kind::compareTo)
+                .orElse(Validity.Kind.NONE);
     }
 
     private void require(boolean condition, String what) {

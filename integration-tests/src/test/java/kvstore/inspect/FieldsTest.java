@@ -20,7 +20,7 @@ import kvstore.StoreOptions;
 import kvstore.TableOptions;
 import kvstore.admin.inspect.FileKind;
 import kvstore.directory.FileNames;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.AppendFile;
 import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
@@ -48,7 +48,7 @@ class FieldsTest {
 
                 assertThat(cut.fields.worst())
                         .as("seed %d, %s, %s", seed, engine.name(), file.getKey())
-                        .isIn(Verdict.Kind.NONE, Verdict.Kind.SOUND);
+                        .isIn(Validity.Kind.NONE, Validity.Kind.SOUND);
             }
         }
     }
@@ -107,13 +107,13 @@ class FieldsTest {
         byte[] table = disk.bytesOf(RandomFiles.DIRECTORY.resolve(name));
 
         assertThat(Cut.of(name, table).all()).contains("directory_crc", "page_crc");
-        assertThat(Cut.of(name, table).fields.worst()).isEqualTo(Verdict.Kind.SOUND);
+        assertThat(Cut.of(name, table).fields.worst()).isEqualTo(Validity.Kind.SOUND);
         for (int fromEnd = 5; fromEnd < table.length; fromEnd += fromEnd < 250 ? 4 : 211) {
             byte[] bytes = table.clone();
             bytes[bytes.length - fromEnd] ^= 1;
             assertThat(Cut.of(name, bytes).fields.worst())
                     .as("byte -%d", fromEnd)
-                    .isEqualTo(Verdict.Kind.DAMAGED);
+                    .isEqualTo(Validity.Kind.DAMAGED);
         }
     }
 
@@ -135,12 +135,12 @@ class FieldsTest {
         for (int length = before; length <= whole.length; length++) {
             byte[] torn = Arrays.copyOf(whole, length);
             long kept = recovered(engine, killed.killed(), torn);
-            Verdict verdict = Cut.of(FileNames.LOG, torn).verdict;
+            Validity validity = Cut.of(FileNames.LOG, torn).validity;
 
-            String words = verdict.kind() == Verdict.Kind.LOST
+            String words = validity.kind() == Validity.Kind.LOST
                     ? "record " + (kept + 1) + " torn at .*; recovery keeps the " + kept + " before it"
                     : kept + " records?, open, or not closed: recovery keeps all of them|0 records, closed cleanly";
-            assertThat(verdict.words()).as("cut at %d", length).matches(words);
+            assertThat(validity.words()).as("cut at %d", length).matches(words);
         }
     }
 
@@ -195,8 +195,8 @@ class FieldsTest {
         }
     }
 
-    /** The fields of a parsed file and its overall verdict. */
-    private record Cut(FieldList fields, Verdict verdict) {
+    /** The fields of a parsed file and its overall validity. */
+    private record Cut(FieldList fields, Validity validity) {
         static Cut of(String name, byte[] bytes) throws IOException {
             SimulatedDisk disk = new SimulatedDisk();
             disk.createDirectories(RandomFiles.DIRECTORY);
@@ -205,23 +205,23 @@ class FieldsTest {
             FieldList fields = new FieldList(bytes);
             try (ReadFile file = disk.openRead(path)) {
                 FileKind kind = FileKind.of(disk, path, file).orElseThrow();
-                Verdict verdict = verdict(kind, disk, path, file, fields);
+                Validity validity = validity(kind, disk, path, file, fields);
                 fields.requireWhole();
-                return new Cut(fields, verdict);
+                return new Cut(fields, validity);
             }
         }
 
-        private static Verdict verdict(FileKind kind, SimulatedDisk disk, Path path, ReadFile file, FieldList fields)
+        private static Validity validity(FileKind kind, SimulatedDisk disk, Path path, ReadFile file, FieldList fields)
                 throws IOException {
             try {
-                return kind.cut(disk, path, file, fields);
+                return kind.split(disk, path, file, fields);
             } catch (CorruptionException e) {
-                return Verdict.damaged(e);
+                return Validity.damaged(e);
             }
         }
 
         String all() {
-            return String.join("\n", fields.lines()) + "\n" + verdict;
+            return String.join("\n", fields.lines()) + "\n" + validity;
         }
     }
 }

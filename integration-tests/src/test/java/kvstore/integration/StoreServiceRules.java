@@ -32,7 +32,7 @@ final class StoreServiceRules {
             List.of("asShard", "clear"),
             "Measured",
             List.of("asShard", "clear"),
-            "PatientService",
+            "RetryingService",
             List.of("asShard", "clear"),
             // The wrapped local store has no shards or per-caller views. All snapshots must pass the check in
             // snapshot().

@@ -28,8 +28,8 @@ import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
 import kvstore.admin.cluster.LocalNode;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
 import kvstore.net.ClusterEntry;
@@ -79,7 +79,7 @@ final class Bank implements Closeable {
     /** Fills a new cluster with the data of an earlier one. */
     @FunctionalInterface
     interface Source {
-        void restore(ContinuedCluster next) throws IOException;
+        void restore(RestoredNodeBuilder next) throws IOException;
     }
 
     @FunctionalInterface
@@ -218,7 +218,7 @@ final class Bank implements Closeable {
                 .build();
         try {
             Path data = Files.createTempDirectory(directory, "restored");
-            try (ContinuedCluster next = ContinuedCluster.begin(data, self, StoreOptions.defaults())) {
+            try (RestoredNodeBuilder next = RestoredNodeBuilder.begin(data, self, StoreOptions.defaults())) {
                 source.restore(next);
                 next.finish();
             }

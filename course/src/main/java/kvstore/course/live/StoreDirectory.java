@@ -60,7 +60,7 @@ record StoreDirectory(Path path, @Nullable OwnerMark mark, boolean existed) impl
      */
     void removeLeftOvers(Consumer<String> told) {
         if (mark != null) {
-            mark.removeLeftOvers(TEMPORARY + "*", "a look inside a store", told);
+            mark.removeLeftOvers(TEMPORARY + "*", "a live view", told);
         }
     }
 

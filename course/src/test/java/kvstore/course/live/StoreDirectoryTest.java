@@ -12,21 +12,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StoreDirectoryTest {
-    private final List<String> told = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
-    private static Path made(StoreDirectory directory) {
+    private static Path temporaryRoot(StoreDirectory directory) {
         return Objects.requireNonNull(directory.path().getParent());
     }
 
     @Test
-    void temporaryOneIsGoneWhenItIsClosed() throws IOException {
+    void closingDeletesATemporaryDirectory() throws IOException {
         StoreDirectory directory = StoreDirectory.of(null);
         Files.createDirectory(directory.path());
         Files.writeString(directory.path().resolve("wal.log"), "entries");
 
         directory.close();
 
-        assertThat(made(directory)).doesNotExist();
+        assertThat(temporaryRoot(directory)).doesNotExist();
     }
 
     @Test
@@ -37,11 +37,11 @@ class StoreDirectoryTest {
         Files.writeString(left.resolve("owner"), "process 1\n"); // not locked by any process
 
         try (StoreDirectory directory = StoreDirectory.of(null)) {
-            directory.removeLeftOvers(told::add);
+            directory.removeLeftOvers(messages::add);
 
-            assertThat(told).contains("removed " + left + ", which a look inside a store that was killed had left");
+            assertThat(messages).anyMatch(message -> message.startsWith("removed " + left + ","));
             assertThat(left).doesNotExist();
-            assertThat(made(directory)).isDirectory();
+            assertThat(temporaryRoot(directory)).isDirectory();
         }
     }
 
@@ -50,11 +50,11 @@ class StoreDirectoryTest {
         Path unmarked = Files.createTempDirectory("kv-live-");
         try (StoreDirectory first = StoreDirectory.of(null);
                 StoreDirectory second = StoreDirectory.of(null)) {
-            first.removeLeftOvers(told::add);
-            second.removeLeftOvers(told::add);
+            first.removeLeftOvers(messages::add);
+            second.removeLeftOvers(messages::add);
 
-            assertThat(made(first)).isDirectory();
-            assertThat(made(second)).isDirectory();
+            assertThat(temporaryRoot(first)).isDirectory();
+            assertThat(temporaryRoot(second)).isDirectory();
             assertThat(unmarked).isDirectory();
         } finally {
             Files.delete(unmarked);
@@ -62,14 +62,14 @@ class StoreDirectoryTest {
     }
 
     @Test
-    void storeOfTheUsersOwnStaysAndRemovesNothing(@TempDir Path own) throws IOException {
+    void directoryOfTheUserIsKeptAndNoLeftoversAreRemoved(@TempDir Path own) throws IOException {
         Path left = Files.createTempDirectory("kv-live-");
         Files.writeString(left.resolve("owner"), "process 1\n");
         try (StoreDirectory directory = StoreDirectory.of(own)) {
-            directory.removeLeftOvers(told::add);
+            directory.removeLeftOvers(messages::add);
         }
 
-        assertThat(told).isEmpty();
+        assertThat(messages).isEmpty();
         assertThat(own).isDirectory();
         Files.deleteIfExists(left.resolve("owner"));
         Files.deleteIfExists(left);

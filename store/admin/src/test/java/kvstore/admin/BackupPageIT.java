@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import kvstore.StoreOptions;
 import kvstore.cli.Run;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
@@ -101,7 +101,7 @@ class BackupPageIT {
         Member self = member(name);
         StoreOptions options = StoreOptions.defaults().withMemtableBytes(1 << 20);
         if (line.contains("--new --for-restore")) {
-            ContinuedCluster.awaitingRestore(data, self, options);
+            RestoredNodeBuilder.awaitingRestore(data, self, options);
             newNodes.add(ClusterNode.start(data, options));
         } else {
             newNodes.add(ClusterNode.join(data, self, newNodes.get(0).address(), "", options));

@@ -8,9 +8,9 @@ package kvstore.fields;
  * @param name such as {@code payload length}
  * @param type how the bytes are decoded
  * @param note a remark, such as {@code a tombstone}; may be empty
- * @param verdict the result of validating the bytes, if they can be validated on their own
+ * @param validity the result of validating the bytes, if they can be validated on their own
  */
-public record Field(long offset, long length, String name, FieldType type, String note, Verdict verdict) {
+public record Field(long offset, long length, String name, FieldType type, String note, Validity validity) {
     public Field {
         if (offset < 0 || length < 1) {
             throw new IllegalArgumentException(

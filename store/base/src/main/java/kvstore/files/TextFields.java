@@ -9,10 +9,10 @@ import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
 import kvstore.directory.ClockFile;
 import kvstore.directory.StoreFile;
-import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
+import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.Disk;
 import kvstore.io.ProductName;
 import kvstore.io.ReadFile;
@@ -58,9 +58,9 @@ public final class TextFields {
         return begins(file, REPLICATION_BEGINNING);
     }
 
-    /** Like {@link #cutStore}, for {@code replication/STATE}. Only the checksum is validated. */
-    public static Verdict cutReplication(Path path, ReadFile file, FieldSink sink) throws IOException {
-        return cutAnyText(path, file, sink, "what the store is to its copies");
+    /** Like {@link #splitStore}, for {@code replication/STATE}. Only the checksum is validated. */
+    public static Validity splitReplication(Path path, ReadFile file, FieldSink sink) throws IOException {
+        return splitAnyText(path, file, sink, "what the store is to its copies");
     }
 
     /** Returns whether the file starts like the manifest of {@code simple-leveled}. */
@@ -68,13 +68,13 @@ public final class TextFields {
         return begins(file, "simple-leveled tables");
     }
 
-    /** Like {@link #cutReplication}, for the manifest of {@code simple-leveled}. */
-    public static Verdict cutSimpleManifest(Path path, ReadFile file, FieldSink sink) throws IOException {
-        return cutAnyText(path, file, sink, "the level of each table");
+    /** Like {@link #splitReplication}, for the manifest of {@code simple-leveled}. */
+    public static Validity splitSimpleManifest(Path path, ReadFile file, FieldSink sink) throws IOException {
+        return splitAnyText(path, file, sink, "the level of each table");
     }
 
-    private static Verdict cutAnyText(Path path, ReadFile file, FieldSink sink, String summary) throws IOException {
-        return cutChecked(file, sink, () -> {
+    private static Validity splitAnyText(Path path, ReadFile file, FieldSink sink, String summary) throws IOException {
+        return splitChecked(file, sink, () -> {
             byte[] bytes = new byte[(int) Math.min(PIECE_BYTES * 4L, file.size())];
             file.read(0, bytes, 0, bytes.length);
             int last = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf("\n" + CHECKSUM) + 1;
@@ -91,17 +91,17 @@ public final class TextFields {
      * Splits the {@code STORE} file into fields and passes them to the sink.
      *
      * @param file the open file, which this method does not close
-     * @return the verdict for an intact file
+     * @return the validity of an intact file
      * @throws CorruptionException if the file is corrupt, after all fields have been emitted
      */
-    public static Verdict cutStore(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
-        return cutChecked(
+    public static Validity splitStore(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
+        return splitChecked(
                 file, sink, () -> "the engine is " + StoreFile.read(disk, path).engine());
     }
 
-    /** Like {@link #cutStore}, for {@code INVENTORY}. */
-    public static Verdict cutInventory(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
-        return cutChecked(file, sink, () -> {
+    /** Like {@link #splitStore}, for {@code INVENTORY}. */
+    public static Validity splitInventory(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
+        return splitChecked(file, sink, () -> {
             Inventory inventory = Inventory.readFile(disk, path);
             int tables = inventory.tables().size();
             return "all operations up to " + inventory.lastOperation() + " were durable, and " + tables
@@ -109,9 +109,9 @@ public final class TextFields {
         });
     }
 
-    /** Like {@link #cutStore}, for {@code CLOCK}. */
-    public static Verdict cutClock(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
-        return cutChecked(
+    /** Like {@link #splitStore}, for {@code CLOCK}. */
+    public static Validity splitClock(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
+        return splitChecked(
                 file,
                 sink,
                 () -> "entries with a deadline before "
@@ -119,11 +119,11 @@ public final class TextFields {
     }
 
     /** Emits the {@code LOCK} file, which has no checksum, as one field. */
-    public static Verdict cutLock(ReadFile file, FieldSink sink) throws IOException {
-        FieldCutter cutter = new FieldCutter(sink);
-        cutter.part("lock");
-        cutter.field(file.size(), "process", FieldType.TEXT);
-        return new Verdict(Verdict.Kind.NONE, "the process that has the store open, or an empty line");
+    public static Validity splitLock(ReadFile file, FieldSink sink) throws IOException {
+        FieldSplitter splitter = new FieldSplitter(sink);
+        splitter.part("lock");
+        splitter.field(file.size(), "process", FieldType.TEXT);
+        return new Validity(Validity.Kind.NONE, "the process that has the store open, or an empty line");
     }
 
     /** Parses a file with its regular reader and returns a summary of its contents. */
@@ -132,55 +132,56 @@ public final class TextFields {
         String read() throws IOException;
     }
 
-    private static Verdict cutChecked(ReadFile file, FieldSink sink, Content content) throws IOException {
-        FieldCutter cutter = new FieldCutter(sink);
+    private static Validity splitChecked(ReadFile file, FieldSink sink, Content content) throws IOException {
+        FieldSplitter splitter = new FieldSplitter(sink);
         try {
-            Verdict verdict = Verdict.sound(content.read());
-            cutLines(file, cutter, Verdict.sound("ok"));
-            return verdict;
+            Validity validity = Validity.intact(content.read());
+            splitLines(file, splitter, Validity.intact("ok"));
+            return validity;
         } catch (CorruptionException e) {
-            cutter.damage(e);
-            cutLines(file, cutter, Verdict.none());
+            splitter.damage(e);
+            splitLines(file, splitter, Validity.none());
             throw e;
         } catch (UnsupportedFormatException e) {
-            cutLines(file, cutter, Verdict.sound("ok"));
+            splitLines(file, splitter, Validity.intact("ok"));
             throw e;
         }
     }
 
-    private static void cutLines(ReadFile file, FieldCutter cutter, Verdict checksum) throws IOException {
-        cutter.part("text");
+    private static void splitLines(ReadFile file, FieldSplitter splitter, Validity checksum) throws IOException {
+        splitter.part("text");
         long size = file.size();
-        while (cutter.position() < size) {
-            byte[] piece = new byte[(int) Math.min(PIECE_BYTES, size - cutter.position())];
-            file.read(cutter.position(), piece, 0, piece.length);
-            boolean last = cutter.position() + piece.length == size;
-            cutPiece(piece, last, cutter, checksum);
+        while (splitter.position() < size) {
+            byte[] piece = new byte[(int) Math.min(PIECE_BYTES, size - splitter.position())];
+            file.read(splitter.position(), piece, 0, piece.length);
+            boolean last = splitter.position() + piece.length == size;
+            splitPiece(piece, last, splitter, checksum);
         }
     }
 
     /** Emits the complete lines of a buffer. An unterminated remainder at the end of the file also counts as a line. */
-    private static void cutPiece(byte[] piece, boolean last, FieldCutter cutter, Verdict checksum) throws IOException {
+    private static void splitPiece(byte[] piece, boolean last, FieldSplitter splitter, Validity checksum)
+            throws IOException {
         int from = 0;
         for (int at = 0; at < piece.length; at++) {
             boolean ends = piece[at] == '\n' || (at == piece.length - 1 && (last || from == 0));
             if (ends) {
-                cutLine(new String(piece, from, at + 1 - from, StandardCharsets.ISO_8859_1), cutter, checksum);
+                splitLine(new String(piece, from, at + 1 - from, StandardCharsets.ISO_8859_1), splitter, checksum);
                 from = at + 1;
             }
         }
     }
 
-    private static void cutLine(String line, FieldCutter cutter, Verdict checksum) throws IOException {
+    private static void splitLine(String line, FieldSplitter splitter, Validity checksum) throws IOException {
         if (line.startsWith(CHECKSUM)) {
-            cutter.judge(cutter.position(), checksum);
-            cutter.field(line.length(), "checksum", FieldType.TEXT);
+            splitter.mark(splitter.position(), checksum);
+            splitter.field(line.length(), "checksum", FieldType.TEXT);
         } else if (line.startsWith(BEGINNING)) {
-            cutter.field(line.length(), "format", FieldType.TEXT);
+            splitter.field(line.length(), "format", FieldType.TEXT);
         } else {
             int word = line.indexOf(' ');
             boolean known = word > 0 && line.substring(0, word).matches("operation|table|time");
-            cutter.field(line.length(), known ? line.substring(0, word) : "line", FieldType.TEXT);
+            splitter.field(line.length(), known ? line.substring(0, word) : "line", FieldType.TEXT);
         }
     }
 

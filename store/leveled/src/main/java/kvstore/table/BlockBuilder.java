@@ -19,13 +19,15 @@ final class BlockBuilder {
     /** The tag that marks a tombstone. */
     static final int TOMBSTONE_TAG = 0;
 
-    private byte[] head = new byte[256];
+    private byte[] header = new byte[256];
     private byte[] keys = new byte[2048];
     private byte[] ownValues = new byte[8192];
     private byte[] values = ownValues;
     private int valuesOffset;
     private int keysBytes;
     private int valuesBytes;
+
+    /** Where each restart's entry begins: for restart i, element 2i is its offset in the keys, and 2i + 1 in the values. */
     private int[] starts = new int[64];
 
     /** The bounds of each restart's key in {@link #keys}: restart i begins at element 2i and ends at element 2i + 1. */
@@ -75,31 +77,32 @@ final class BlockBuilder {
         int common = Arrays.mismatch(keys, keyPlaces[0], keyPlaces[1], lastKey, 0, lastKeyLength);
         common = common < 0 ? lastKeyLength : common;
         int bytes = TableFormat.keysOffset(restarts);
-        if (head.length < bytes) {
-            head = new byte[2 * bytes];
+        if (header.length < bytes) {
+            header = new byte[2 * bytes];
         }
-        LittleEndian.putInt(head, TableFormat.BLOCK_ENTRIES, entries);
-        LittleEndian.putInt(head, TableFormat.BLOCK_RESTARTS, restarts);
-        LittleEndian.putInt(head, TableFormat.BLOCK_COMMON, common);
-        LittleEndian.putInt(head, TableFormat.BLOCK_KEYS_BYTES, keysBytes);
+        LittleEndian.putInt(header, TableFormat.BLOCK_ENTRIES, entries);
+        LittleEndian.putInt(header, TableFormat.BLOCK_RESTARTS, restarts);
+        LittleEndian.putInt(header, TableFormat.BLOCK_COMMON, common);
+        LittleEndian.putInt(header, TableFormat.BLOCK_KEYS_BYTES, keysBytes);
+        // A restart's head is the first bytes of its key after the block's common prefix, padded with zeros.
         int startsAt = TableFormat.BLOCK_HEADS + restarts * TableFormat.HEAD_BYTES;
         for (int i = 0; i < restarts; i++) {
             int at = TableFormat.BLOCK_HEADS + i * TableFormat.HEAD_BYTES;
             int from = keyPlaces[2 * i] + common;
-            int there = Math.min(TableFormat.HEAD_BYTES, keyPlaces[2 * i + 1] - from);
-            LittleEndian.putLong(head, at, 0);
-            System.arraycopy(keys, from, head, at, there);
-            LittleEndian.putInt(head, startsAt + i * TableFormat.START_BYTES, starts[2 * i]);
-            LittleEndian.putInt(head, startsAt + i * TableFormat.START_BYTES + Integer.BYTES, starts[2 * i + 1]);
+            int headBytes = Math.min(TableFormat.HEAD_BYTES, keyPlaces[2 * i + 1] - from);
+            LittleEndian.putLong(header, at, 0);
+            System.arraycopy(keys, from, header, at, headBytes);
+            LittleEndian.putInt(header, startsAt + i * TableFormat.START_BYTES, starts[2 * i]);
+            LittleEndian.putInt(header, startsAt + i * TableFormat.START_BYTES + Integer.BYTES, starts[2 * i + 1]);
         }
     }
 
-    /** Returns the buffer whose first {@link #headBytes} bytes are the block header. */
-    byte[] head() {
-        return head;
+    /** Returns the buffer whose first {@link #headerBytes} bytes are the block header. */
+    byte[] header() {
+        return header;
     }
 
-    int headBytes() {
+    int headerBytes() {
         return TableFormat.keysOffset(restarts);
     }
 
@@ -125,9 +128,9 @@ final class BlockBuilder {
 
     /** Copies the content of the finished block to the start of an array. */
     void copyTo(byte[] target) {
-        System.arraycopy(head(), 0, target, 0, headBytes());
-        System.arraycopy(keys, 0, target, headBytes(), keysBytes);
-        System.arraycopy(values, valuesOffset, target, headBytes() + keysBytes, valuesBytes);
+        System.arraycopy(header(), 0, target, 0, headerBytes());
+        System.arraycopy(keys, 0, target, headerBytes(), keysBytes);
+        System.arraycopy(values, valuesOffset, target, headerBytes() + keysBytes, valuesBytes);
     }
 
     /** Resets the builder for the next block. */

@@ -8,11 +8,11 @@ import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
 import kvstore.codec.Varint;
-import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
+import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
 import kvstore.fields.FixedLayout;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 
@@ -47,18 +47,18 @@ public final class BlockTableFields {
             .field(TableFormat.RECORD_CHECKSUM, "index_crc", FieldType.CHECKSUM)
             .end(TableFormat.RECORD_BYTES);
 
-    private static final Verdict OK = Verdict.sound("ok");
+    private static final Validity OK = Validity.intact("ok");
     private static final int PIECE_BYTES = 64 << 10;
 
     private final Path path;
     private final ReadFile file;
-    private final FieldCutter cutter;
+    private final FieldSplitter splitter;
     private final long footerStart;
 
-    private BlockTableFields(Path path, ReadFile file, FieldCutter cutter) throws IOException {
+    private BlockTableFields(Path path, ReadFile file, FieldSplitter splitter) throws IOException {
         this.path = path;
         this.file = file;
-        this.cutter = cutter;
+        this.splitter = splitter;
         this.footerStart = file.size() - TableFormat.FOOTER_BYTES;
     }
 
@@ -66,216 +66,217 @@ public final class BlockTableFields {
      * Reports the fields of a table file, which may be corrupt.
      *
      * @param file an open file, which this method does not close
-     * @return the verdict for an intact table
+     * @return the validity of an intact table
      * @throws CorruptionException if the table is corrupt, after all fields were reported
      * @throws UnsupportedFormatException if a newer version wrote the table, after the footer was reported
      */
-    public static Verdict cut(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
-        FieldCutter cutter = new FieldCutter(sink);
-        BlockTableFields fields = new BlockTableFields(path, file, cutter);
+    public static Validity split(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
+        FieldSplitter splitter = new FieldSplitter(sink);
+        BlockTableFields fields = new BlockTableFields(path, file, splitter);
         long entries = 0;
         try {
             entries = BlockTableVerifier.verify(disk, path);
         } catch (CorruptionException e) {
-            cutter.damage(e);
+            splitter.damage(e);
         } catch (UnsupportedFormatException e) {
-            fields.cutUnknown("written by a newer program", Verdict.none());
+            fields.splitUnknown("written by a newer program", Validity.none());
             throw e;
         }
-        fields.cut();
-        cutter.finish();
-        return Verdict.sound(entries + (entries == 1 ? " entry" : " entries"));
+        fields.split();
+        splitter.finish();
+        return Validity.intact(entries + (entries == 1 ? " entry" : " entries"));
     }
 
-    private void cut() throws IOException {
+    private void split() throws IOException {
         if (footerStart < 0) {
-            cutter.part("bytes that are no table");
-            cutter.bytesTo(file.size(), "bytes", Verdict.none());
+            splitter.part("bytes that are no table");
+            splitter.bytesTo(file.size(), "bytes", Validity.none());
             return;
         }
         byte[] bytes = new byte[TableFormat.FOOTER_BYTES];
         file.read(footerStart, bytes, 0, bytes.length);
         TableFooter footer = TableFooter.decode(bytes);
         if (!footer.canBeAt(footerStart)) {
-            cutUnknown("the footer says nothing of them that can be", Verdict.damaged("no offsets to go by"));
+            splitUnknown("the footer says nothing of them that can be", Validity.damaged("no offsets to go by"));
             return;
         }
-        judge(
+        markChecksum(
                 TableFormat.FOOTER_FILTER_CHECKSUM,
                 footer.filterChecksum(),
                 checksum(footer.filterOffset(), footer.indexOffset()));
-        judge(
+        markChecksum(
                 TableFormat.FOOTER_INDEX_CHECKSUM,
                 footer.indexChecksum(),
                 checksum(footer.indexOffset(), footer.propertiesOffset()));
         if (footer.isPartitioned()) {
-            cutPartitions(footer);
+            splitPartitions(footer);
         } else {
             PartitionHandle whole = PartitionHandle.ofWhole(footer, 0);
-            cutBlocks(new BlockFields(TableFile.over(path, file, footer), cutter), whole);
-            cutFilter(footer);
-            cutIndex(whole);
+            splitBlocks(new BlockFields(TableFile.over(path, file, footer), splitter), whole);
+            splitFilter(footer);
+            splitIndex(whole);
         }
-        cutProperties(footer);
-        cutFooter(bytes);
+        splitProperties(footer);
+        splitFooter(bytes);
     }
 
-    private void cutPartitions(TableFooter footer) throws IOException {
+    private void splitPartitions(TableFooter footer) throws IOException {
         byte[] index = section(footer.indexOffset(), footer.propertiesOffset());
         PartitionDirectory directory;
         try {
             directory =
                     new PartitionDirectory(path, footer, section(footer.filterOffset(), footer.indexOffset()), index);
         } catch (CorruptionException e) {
-            cutter.damage(e);
-            cutter.part("bytes that the directory does not explain");
-            cutter.bytesTo(footer.propertiesOffset(), "bytes", Verdict.damaged("no directory to go by"));
+            splitter.damage(e);
+            splitter.part("bytes that the directory does not explain");
+            splitter.bytesTo(footer.propertiesOffset(), "bytes", Validity.damaged("no directory to go by"));
             return;
         }
-        BlockFields block = new BlockFields(TableFile.over(path, file, footer), cutter);
+        BlockFields block = new BlockFields(TableFile.over(path, file, footer), splitter);
         for (Group group : directory.groups()) {
-            cutGroup(block, directory, group);
+            splitGroup(block, directory, group);
         }
-        cutDirectory(directory);
+        splitDirectory(directory);
         IndexSection section = new IndexSection(path, footer.indexOffset(), index, 0, directory.blocksBytes());
         for (int number = 0, from = 0; section.next(); number++, from = section.offset()) {
-            cutter.part("index: partition " + (number + 1));
-            cutIndexEntry(index, from, section, directory.handle(number).blocksOffset());
+            splitter.part("index: partition " + (number + 1));
+            splitIndexEntry(index, from, section, directory.handle(number).blocksOffset());
         }
     }
 
-    private void cutGroup(BlockFields block, PartitionDirectory directory, Group group) throws IOException {
+    private void splitGroup(BlockFields block, PartitionDirectory directory, Group group) throws IOException {
         for (int number = group.firstPartition(); number < group.endPartition(); number++) {
-            cutBlocks(block, directory.handle(number));
+            splitBlocks(block, directory.handle(number));
         }
         for (int number = group.firstPartition(); number < group.endPartition(); number++) {
-            cutIndex(directory.handle(number));
+            splitIndex(directory.handle(number));
         }
         for (int page = 1; page <= group.pages(); page++) {
-            cutter.part("filter: page " + (group.firstPage() + page));
-            cutter.field(group.pageBytes(), "bits", FieldType.BYTES);
+            splitter.part("filter: page " + (group.firstPage() + page));
+            splitter.field(group.pageBytes(), "bits", FieldType.BYTES);
         }
     }
 
-    private void cutDirectory(PartitionDirectory directory) throws IOException {
+    private void splitDirectory(PartitionDirectory directory) throws IOException {
         List<Group> groups = directory.groups();
-        cutter.part("directory");
-        cutter.field(TableFormat.DIRECTORY_GROUPS, "groups", FieldType.U32);
+        splitter.part("directory");
+        splitter.field(TableFormat.DIRECTORY_GROUPS, "groups", FieldType.U32);
         for (int number = 1; number <= groups.size(); number++) {
-            cutter.part("directory: group " + number);
-            cutter.fields(GROUP, TableFormat.GROUP_BYTES);
+            splitter.part("directory: group " + number);
+            splitter.fields(GROUP, TableFormat.GROUP_BYTES);
         }
         for (int number = 0; number < directory.partitions(); number++) {
             PartitionHandle partition = directory.handle(number);
-            cutter.part("directory: partition " + (number + 1));
-            cutter.judge(
-                    cutter.position() + TableFormat.RECORD_CHECKSUM,
-                    verdict(partition.checksum(), checksum(partition.offset(), partition.end())));
-            cutter.fields(RECORD, TableFormat.RECORD_BYTES);
+            splitter.part("directory: partition " + (number + 1));
+            splitter.mark(
+                    splitter.position() + TableFormat.RECORD_CHECKSUM,
+                    validity(partition.checksum(), checksum(partition.offset(), partition.end())));
+            splitter.fields(RECORD, TableFormat.RECORD_BYTES);
         }
         for (Group group : groups) {
             for (int page = group.firstPage(); page < group.firstPage() + group.pages(); page++) {
                 long offset = directory.pageOffset(group, page);
-                cutter.part("directory: page " + (page + 1));
-                cutter.judge(
-                        cutter.position(),
-                        verdict(directory.pageChecksum(page), checksum(offset, offset + group.pageBytes())));
-                cutter.field(TableFormat.CHECKSUM_BYTES, "page_crc", FieldType.CHECKSUM);
+                splitter.part("directory: page " + (page + 1));
+                splitter.mark(
+                        splitter.position(),
+                        validity(directory.pageChecksum(page), checksum(offset, offset + group.pageBytes())));
+                splitter.field(TableFormat.CHECKSUM_BYTES, "page_crc", FieldType.CHECKSUM);
             }
         }
     }
 
-    private void cutUnknown(String title, Verdict verdict) throws IOException {
+    private void splitUnknown(String title, Validity validity) throws IOException {
         if (footerStart > 0) {
-            cutter.part("bytes: " + title);
-            cutter.bytesTo(footerStart, "bytes", verdict);
+            splitter.part("bytes: " + title);
+            splitter.bytesTo(footerStart, "bytes", validity);
         }
         byte[] bytes = new byte[TableFormat.FOOTER_BYTES];
         file.read(footerStart, bytes, 0, bytes.length);
-        cutFooter(bytes);
+        splitFooter(bytes);
     }
 
-    private void cutBlocks(BlockFields block, PartitionHandle partition) throws IOException {
+    private void splitBlocks(BlockFields block, PartitionHandle partition) throws IOException {
         IndexSection section = IndexSection.of(path, partition, section(partition.offset(), partition.end()));
         try {
             for (int number = partition.firstBlock() + 1; section.next(); number++) {
-                cutter.part("block " + number);
-                block.cut(section.storedBytes());
+                splitter.part("block " + number);
+                block.split(section.storedBytes());
             }
         } catch (CorruptionException e) {
-            cutter.damage(e);
+            splitter.damage(e);
         }
-        if (cutter.position() < partition.blocksEnd()) {
-            cutter.part("blocks that the index does not name");
-            cutter.bytesTo(partition.blocksEnd(), "bytes", Verdict.damaged("no index to go by"));
+        if (splitter.position() < partition.blocksEnd()) {
+            splitter.part("blocks that the index does not name");
+            splitter.bytesTo(partition.blocksEnd(), "bytes", Validity.damaged("no index to go by"));
         }
     }
 
-    private void cutFilter(TableFooter footer) throws IOException {
+    private void splitFilter(TableFooter footer) throws IOException {
         long length = footer.indexOffset() - footer.filterOffset();
         if (length > 0) {
-            cutter.part("filter");
-            cutter.field(length - 1, "bits", FieldType.BYTES);
-            cutter.field(1, "probes", FieldType.U8);
+            splitter.part("filter");
+            splitter.field(length - 1, "bits", FieldType.BYTES);
+            splitter.field(1, "probes", FieldType.U8);
         }
     }
 
-    private void cutIndex(PartitionHandle partition) throws IOException {
+    private void splitIndex(PartitionHandle partition) throws IOException {
         byte[] index = section(partition.offset(), partition.end());
         IndexSection section = IndexSection.of(path, partition, index);
         int from = 0;
         try {
             for (int number = partition.firstBlock() + 1; section.next(); number++) {
-                cutter.part("index: block " + number);
-                cutIndexEntry(index, from, section, section.blockOffset());
+                splitter.part("index: block " + number);
+                splitIndexEntry(index, from, section, section.blockOffset());
                 from = section.offset();
             }
         } catch (CorruptionException e) {
-            cutter.part("index: no entry");
-            cutter.bytesTo(partition.end(), "bytes", Verdict.damaged(e));
+            splitter.part("index: no entry");
+            splitter.bytesTo(partition.end(), "bytes", Validity.damaged(e));
         }
     }
 
-    private void cutIndexEntry(byte[] index, int from, IndexSection section, long blockOffset) throws IOException {
+    private void splitIndexEntry(byte[] index, int from, IndexSection section, long blockOffset) throws IOException {
         int suffixLength = from + Varint.size(Varint.get(index, from, index.length));
         int length = Varint.get(index, suffixLength, index.length);
         int suffix = suffixLength + Varint.size(length);
-        cutter.field(suffixLength - from, "shared", FieldType.VARINT);
-        cutter.field(suffix - suffixLength, "suffix_len", FieldType.VARINT);
-        cutter.field(length, "suffix", FieldType.TEXT);
-        cutter.field(section.offset() - suffix - length, "block_bytes", FieldType.VARINT, "from offset " + blockOffset);
+        splitter.field(suffixLength - from, "shared", FieldType.VARINT);
+        splitter.field(suffix - suffixLength, "suffix_len", FieldType.VARINT);
+        splitter.field(length, "suffix", FieldType.TEXT);
+        splitter.field(
+                section.offset() - suffix - length, "block_bytes", FieldType.VARINT, "from offset " + blockOffset);
     }
 
-    private void cutProperties(TableFooter footer) throws IOException {
+    private void splitProperties(TableFooter footer) throws IOException {
         long start = footer.propertiesOffset();
-        judge(TableFormat.FOOTER_PROPERTIES_CHECKSUM, footer.propertiesChecksum(), checksum(start, footerStart));
-        cutter.part("properties");
+        markChecksum(TableFormat.FOOTER_PROPERTIES_CHECKSUM, footer.propertiesChecksum(), checksum(start, footerStart));
+        splitter.part("properties");
         long compression = start + TableProperties.COMPRESSION;
         if (compression < footerStart) {
-            cutter.remark(compression, BlockFields.compression(section(compression, compression + 1)[0]));
+            splitter.remark(compression, BlockFields.compression(section(compression, compression + 1)[0]));
         }
-        cutter.fields(PROPERTIES, footerStart - start);
-        cutKey("smallest");
-        cutKey("largest");
-        cutter.bytesTo(footerStart, "bytes", Verdict.damaged("no properties"));
+        splitter.fields(PROPERTIES, footerStart - start);
+        splitKey("smallest");
+        splitKey("largest");
+        splitter.bytesTo(footerStart, "bytes", Validity.damaged("no properties"));
     }
 
-    private void cutKey(String name) throws IOException {
-        long room = footerStart - cutter.position() - Integer.BYTES;
+    private void splitKey(String name) throws IOException {
+        long room = footerStart - splitter.position() - Integer.BYTES;
         if (room >= 0) {
-            byte[] number = section(cutter.position(), cutter.position() + Integer.BYTES);
+            byte[] number = section(splitter.position(), splitter.position() + Integer.BYTES);
             long length = Integer.toUnsignedLong(LittleEndian.getInt(number, 0));
-            cutter.field(Integer.BYTES, name + "_len", FieldType.U32);
-            cutter.field(Math.min(length, room), name, FieldType.TEXT);
+            splitter.field(Integer.BYTES, name + "_len", FieldType.U32);
+            splitter.field(Math.min(length, room), name, FieldType.TEXT);
         }
     }
 
-    private void cutFooter(byte[] bytes) throws IOException {
+    private void splitFooter(byte[] bytes) throws IOException {
         int stored = LittleEndian.getInt(bytes, TableFormat.FOOTER_CHECKSUM);
         int computed = TableFooter.checksum(bytes);
-        cutter.judge(footerStart + TableFormat.FOOTER_CHECKSUM, verdict(stored, computed));
-        cutter.part("footer");
-        cutter.fields(
+        splitter.mark(footerStart + TableFormat.FOOTER_CHECKSUM, validity(stored, computed));
+        splitter.part("footer");
+        splitter.fields(
                 footerLayout(TableFooter.decode(bytes).isPartitioned() ? "directory" : "filter"),
                 TableFormat.FOOTER_BYTES);
     }
@@ -295,12 +296,12 @@ public final class BlockTableFields {
     }
 
     /** Annotates a checksum field of the footer with whether it matches its section. */
-    private void judge(int place, int stored, int computed) {
-        cutter.judge(footerStart + place, verdict(stored, computed));
+    private void markChecksum(int place, int stored, int computed) {
+        splitter.mark(footerStart + place, validity(stored, computed));
     }
 
-    private static Verdict verdict(int stored, int computed) {
-        return stored == computed ? OK : Verdict.damaged("computed " + Crc32c.toString(computed));
+    private static Validity validity(int stored, int computed) {
+        return stored == computed ? OK : Validity.damaged("computed " + Crc32c.toString(computed));
     }
 
     private int checksum(long start, long end) throws IOException {

@@ -55,7 +55,7 @@ final class BlockWriter {
     }
 
     private BlockCodec writeAsItIs(BlockBuilder block) throws IOException {
-        out.write(block.head(), 0, block.headBytes());
+        out.write(block.header(), 0, block.headerBytes());
         out.write(block.keys(), 0, block.keysBytes());
         out.write(block.values(), block.valuesOffset(), block.valuesBytes());
         return BlockCodec.of(Compression.NONE);

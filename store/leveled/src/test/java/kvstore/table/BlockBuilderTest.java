@@ -42,7 +42,7 @@ class BlockBuilderTest {
         }
 
         assertThat(keys()).isEqualTo(expected.toString());
-        assertThat(block.headBytes()).isEqualTo(TableFormat.keysOffset(3));
+        assertThat(block.headerBytes()).isEqualTo(TableFormat.keysOffset(3));
     }
 
     @Test

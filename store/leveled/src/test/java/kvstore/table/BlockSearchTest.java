@@ -121,13 +121,13 @@ class BlockSearchTest {
         }
         builder.finish(last, last.length);
         byte[] block = new byte[builder.contentBytes() + TableFormat.TRAILER_BYTES];
-        System.arraycopy(builder.head(), 0, block, 0, builder.headBytes());
-        System.arraycopy(builder.keys(), 0, block, builder.headBytes(), builder.keysBytes());
+        System.arraycopy(builder.header(), 0, block, 0, builder.headerBytes());
+        System.arraycopy(builder.keys(), 0, block, builder.headerBytes(), builder.keysBytes());
         System.arraycopy(
                 builder.values(),
                 builder.valuesOffset(),
                 block,
-                builder.headBytes() + builder.keysBytes(),
+                builder.headerBytes() + builder.keysBytes(),
                 builder.valuesBytes());
         return block;
     }

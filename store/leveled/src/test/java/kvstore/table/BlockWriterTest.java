@@ -42,7 +42,7 @@ class BlockWriterTest {
         block.add(key, 0, key.length, 0, value, 0, value.length);
         block.finish(key, key.length);
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        content.write(block.head(), 0, block.headBytes());
+        content.write(block.header(), 0, block.headerBytes());
         content.write(block.keys(), 0, block.keysBytes());
         content.write(block.values(), block.valuesOffset(), block.valuesBytes());
         return content.toByteArray();

@@ -7,12 +7,12 @@ import kvstore.CorruptionException;
 import kvstore.Limits;
 import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
-import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
+import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
 import kvstore.fields.FixedLayout;
 import kvstore.fields.ReadAhead;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 
@@ -33,21 +33,21 @@ public final class SsTableFields {
             .field(SsTableFormat.FOOTER_MAGIC, "magic", FieldType.MAGIC)
             .end(SsTableFormat.FOOTER_BYTES);
 
-    private static final Verdict OK = Verdict.sound("ok");
+    private static final Validity OK = Validity.intact("ok");
 
     private final Path path;
     private final ReadFile file;
-    private final FieldCutter cutter;
+    private final FieldSplitter splitter;
     private final long size;
     private final ReadAhead stored;
     private final BitSet damagedChunks = new BitSet();
     private final Crc32c crc = new Crc32c();
     private final byte[] piece = new byte[SsTableFormat.CHUNK_BYTES];
 
-    private SsTableFields(Path path, ReadFile file, FieldCutter cutter) throws IOException {
+    private SsTableFields(Path path, ReadFile file, FieldSplitter splitter) throws IOException {
         this.path = path;
         this.file = file;
-        this.cutter = cutter;
+        this.splitter = splitter;
         this.size = file.size();
         this.stored = new ReadAhead(file, size);
     }
@@ -56,132 +56,136 @@ public final class SsTableFields {
      * Splits a possibly corrupt table into fields and passes them to the sink.
      *
      * @param file the open table, which this method does not close
-     * @return the verdict for an intact table
+     * @return the validity of an intact table
      * @throws CorruptionException if the table is corrupt, after all fields have been emitted
      */
-    public static Verdict cut(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
-        FieldCutter cutter = new FieldCutter(sink);
+    public static Validity split(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
+        FieldSplitter splitter = new FieldSplitter(sink);
         long entries = 0;
         try {
             entries = SsTableVerifier.verify(disk, path);
         } catch (CorruptionException e) {
-            cutter.damage(e);
+            splitter.damage(e);
         }
-        new SsTableFields(path, file, cutter).cut();
-        cutter.finish();
-        return Verdict.sound(entries + (entries == 1 ? " entry" : " entries"));
+        new SsTableFields(path, file, splitter).split();
+        splitter.finish();
+        return Validity.intact(entries + (entries == 1 ? " entry" : " entries"));
     }
 
-    private void cut() throws IOException {
+    private void split() throws IOException {
         long footerOffset = size - SsTableFormat.FOOTER_BYTES;
         if (footerOffset < 0) {
-            cutter.part("bytes that are no table");
-            cutter.bytesTo(size, "bytes", Verdict.none());
+            splitter.part("bytes that are no table");
+            splitter.bytesTo(size, "bytes", Validity.none());
             return;
         }
         byte[] bytes = new byte[SsTableFormat.FOOTER_BYTES];
         file.read(footerOffset, bytes, 0, bytes.length);
-        long checked = SsTableFormat.checkedBytes(size);
-        long end = checked < 0 ? footerOffset : checked;
+        long checksummedBytes = SsTableFormat.checkedBytes(size);
+        boolean hasValidSize = checksummedBytes >= 0;
+        long end = hasValidSize ? checksummedBytes : footerOffset;
         long claimed = Footer.decode(bytes, 0).indexOffset();
         long dataEnd = claimed >= 0 && claimed <= end ? claimed : end;
-        if (checked >= 0) {
-            checkChunks(checked);
+        if (hasValidSize) {
+            checkChunks(checksummedBytes);
         }
-        cutData(dataEnd, end);
-        cutIndex(end);
-        cutter.part("checksum block");
-        if (checked >= 0) {
-            cutChecksums(checked);
+        splitData(dataEnd, end);
+        splitIndex(end);
+        splitter.part("checksum block");
+        if (hasValidSize) {
+            splitChecksums(checksummedBytes);
         }
-        cutter.bytesTo(footerOffset, "bytes", Verdict.damaged("no table has a size of " + size + " bytes"));
-        cutter.part("footer");
-        cutter.fields(FOOTER, SsTableFormat.FOOTER_BYTES);
+        splitter.bytesTo(footerOffset, "bytes", Validity.damaged("no table has a size of " + size + " bytes"));
+        splitter.part("footer");
+        splitter.fields(FOOTER, SsTableFormat.FOOTER_BYTES);
     }
 
-    private void checkChunks(long checked) throws IOException {
-        for (long at = 0; at < checked; at += SsTableFormat.CHUNK_BYTES) {
+    private void checkChunks(long checksummedBytes) throws IOException {
+        for (long at = 0; at < checksummedBytes; at += SsTableFormat.CHUNK_BYTES) {
             int chunk = (int) (at / SsTableFormat.CHUNK_BYTES);
-            if (computed(chunk, checked) != stored.getInt(checked + (long) chunk * SsTableFormat.CHECKSUM_BYTES)) {
+            if (checksumOf(chunk, checksummedBytes)
+                    != stored.getInt(checksummedBytes + (long) chunk * SsTableFormat.CHECKSUM_BYTES)) {
                 damagedChunks.set(chunk);
-                cutter.judge(at, Verdict.damaged("a chunk begins here whose checksum is wrong"));
+                splitter.mark(at, Validity.damaged("a chunk begins here whose checksum is wrong"));
             }
         }
     }
 
-    private int computed(int chunk, long checked) throws IOException {
+    private int checksumOf(int chunk, long checksummedBytes) throws IOException {
         long start = (long) chunk * SsTableFormat.CHUNK_BYTES;
-        int length = (int) Math.min(SsTableFormat.CHUNK_BYTES, checked - start);
+        int length = (int) Math.min(SsTableFormat.CHUNK_BYTES, checksummedBytes - start);
         file.read(start, piece, 0, length);
         return crc.of(piece, 0, length);
     }
 
-    private void cutData(long dataEnd, long indexEnd) throws IOException {
+    private void splitData(long dataEnd, long indexEnd) throws IOException {
         RawEntries entries = new RawEntries(path, file, dataEnd, indexEnd);
         for (long number = 1; ; number++) {
             try {
                 if (!entries.next()) {
                     return;
                 }
-                cutter.part("data block: entry " + number);
-                cutEntry(entries);
+                splitter.part("data block: entry " + number);
+                splitEntry(entries);
             } catch (CorruptionException e) {
                 entries.resume();
-                cutter.part("data block: no entry");
-                cutter.bytesTo(entries.nextPosition(), "bytes", Verdict.damaged(e));
+                splitter.part("data block: no entry");
+                splitter.bytesTo(entries.nextPosition(), "bytes", Validity.damaged(e));
             }
         }
     }
 
-    private void cutEntry(RawEntries entries) throws IOException {
-        cutter.field(SsTableFormat.LENGTH_BYTES, "key_len", FieldType.U32);
-        cutter.field(entries.keyLength(), "key", FieldType.TEXT);
+    private void splitEntry(RawEntries entries) throws IOException {
+        splitter.field(SsTableFormat.LENGTH_BYTES, "key_len", FieldType.U32);
+        splitter.field(entries.keyLength(), "key", FieldType.TEXT);
         String remark = entries.isTombstone() ? "a tombstone" : entries.valueLength() == 0 ? "an empty value" : "";
-        cutter.field(SsTableFormat.LENGTH_BYTES, "val_len", FieldType.U32, remark);
-        cutter.field(entries.valueLength(), "value", FieldType.TEXT);
+        splitter.field(SsTableFormat.LENGTH_BYTES, "val_len", FieldType.U32, remark);
+        splitter.field(entries.valueLength(), "value", FieldType.TEXT);
     }
 
-    private void cutIndex(long end) throws IOException {
+    private void splitIndex(long end) throws IOException {
         ReadAhead index = new ReadAhead(file, end);
-        for (long number = 1; cutter.position() < end; number++) {
-            long room = end - cutter.position();
-            int keyLength = room < SsTableFormat.MIN_INDEX_ENTRY_BYTES ? 0 : index.getInt(cutter.position());
+        for (long number = 1; splitter.position() < end; number++) {
+            long remaining = end - splitter.position();
+            int keyLength = remaining < SsTableFormat.MIN_INDEX_ENTRY_BYTES ? 0 : index.getInt(splitter.position());
             boolean fits = keyLength > 0
-                    && keyLength <= Math.min(Limits.MAX_KEY_BYTES, room - SsTableFormat.INDEX_OVERHEAD_BYTES);
+                    && keyLength <= Math.min(Limits.MAX_KEY_BYTES, remaining - SsTableFormat.INDEX_OVERHEAD_BYTES);
             if (!fits) {
-                cutter.part("index block: no entry");
-                cutter.bytesTo(end, "bytes", Verdict.damaged("no index entry"));
+                splitter.part("index block: no entry");
+                splitter.bytesTo(end, "bytes", Validity.damaged("no index entry"));
                 return;
             }
-            cutter.part("index block: entry " + number);
-            cutter.field(SsTableFormat.LENGTH_BYTES, "key_len", FieldType.U32);
-            cutter.field(keyLength, "key", FieldType.TEXT);
-            cutter.field(SsTableFormat.OFFSET_BYTES, "offset", FieldType.U64);
+            splitter.part("index block: entry " + number);
+            splitter.field(SsTableFormat.LENGTH_BYTES, "key_len", FieldType.U32);
+            splitter.field(keyLength, "key", FieldType.TEXT);
+            splitter.field(SsTableFormat.OFFSET_BYTES, "offset", FieldType.U64);
         }
     }
 
-    private void cutChecksums(long checked) throws IOException {
+    private void splitChecksums(long checksummedBytes) throws IOException {
         Crc32c last = new Crc32c();
         byte[] number = new byte[Integer.BYTES];
-        int chunks = (int) SsTableFormat.chunks(checked);
+        int chunks = (int) SsTableFormat.chunks(checksummedBytes);
         for (int chunk = 0; chunk < chunks; chunk++) {
-            LittleEndian.putInt(number, 0, stored.getInt(cutter.position()));
+            LittleEndian.putInt(number, 0, stored.getInt(splitter.position()));
             last.update(number, 0, number.length);
-            cutter.judge(cutter.position(), verdict(chunk, checked));
-            cutter.field(SsTableFormat.CHECKSUM_BYTES, "chunk checksum", FieldType.CHECKSUM);
+            splitter.mark(splitter.position(), validity(chunk, checksummedBytes));
+            splitter.field(SsTableFormat.CHECKSUM_BYTES, "chunk checksum", FieldType.CHECKSUM);
         }
         byte[] tail = new byte[SsTableFormat.TAIL_BYTES];
-        file.read(cutter.position(), tail, 0, tail.length);
+        file.read(splitter.position(), tail, 0, tail.length);
         last.update(tail, SsTableFormat.TAIL_CHUNK_SIZE, Integer.BYTES);
         last.update(tail, SsTableFormat.TAIL_FOOTER, SsTableFormat.FOOTER_BYTES);
-        boolean sound = LittleEndian.getInt(tail, SsTableFormat.TAIL_CHECKSUM) == last.value();
-        cutter.judge(
-                cutter.position() + SsTableFormat.TAIL_CHECKSUM,
-                sound ? OK : Verdict.damaged("computed " + Crc32c.toString(last.value())));
-        cutter.fields(TAIL, SsTableFormat.TAIL_FOOTER);
+        boolean isIntact = LittleEndian.getInt(tail, SsTableFormat.TAIL_CHECKSUM) == last.value();
+        splitter.mark(
+                splitter.position() + SsTableFormat.TAIL_CHECKSUM,
+                isIntact ? OK : Validity.damaged("computed " + Crc32c.toString(last.value())));
+        splitter.fields(TAIL, SsTableFormat.TAIL_FOOTER);
     }
 
-    private Verdict verdict(int chunk, long checked) throws IOException {
-        return damagedChunks.get(chunk) ? Verdict.damaged("computed " + Crc32c.toString(computed(chunk, checked))) : OK;
+    private Validity validity(int chunk, long checksummedBytes) throws IOException {
+        return damagedChunks.get(chunk)
+                ? Validity.damaged("computed " + Crc32c.toString(checksumOf(chunk, checksummedBytes)))
+                : OK;
     }
 }

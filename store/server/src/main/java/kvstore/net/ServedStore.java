@@ -402,7 +402,7 @@ public final class ServedStore implements StoreService, Closeable {
                 case SYNC -> store.sync();
                 case FLUSH -> store.flush();
                 case COMPACT -> store.compact(Ranges.of(request.getCompact().getRange()));
-                case STATS -> reply.setFigures(StoreFigures.of(store.stats()));
+                case STATS -> reply.setFigures(StatsMessage.of(store.stats()));
                 default ->
                     throw new UnsupportedOperationException(
                             "this server does not know the request " + request.getOperationCase());

@@ -243,9 +243,9 @@ class RepeatedRequestsTest {
                     return forgotten();
                 });
         CompletableFuture<Reply> answer = new CompletableFuture<>();
-        try (PatientService patient = new PatientService(service, Duration.ofSeconds(30), clock::get)) {
+        try (RetryingService retrying = new RetryingService(service, Duration.ofSeconds(30), clock::get)) {
             Write write = Writes.put(KEY, KEY, WriteLimits.OF_STORES).build();
-            patient.ask(List.of(Request.newBuilder().setWrite(write).build()), answer::complete);
+            retrying.ask(List.of(Request.newBuilder().setWrite(write).build()), answer::complete);
 
             assertThat(answer.join().getFailure().getReason()).isEqualTo(Reason.CLIENT_FORGOTTEN);
             assertThat(service.asked).hasSize(1);

@@ -22,7 +22,7 @@ class ShardedStoreTest {
     }
 
     @Test
-    void theServersShareTheKeys() throws IOException {
+    void keysAreDistributedOverTheServers() throws IOException {
         fill(servers.open("abc"), 300);
 
         for (String server : new String[] {"a", "b", "c"}) {
@@ -31,7 +31,7 @@ class ShardedStoreTest {
     }
 
     @Test
-    void aBatchForSeveralSlotsIsRefusedWithNamesThatHelp() throws IOException {
+    void crossSlotBatchIsRejectedWithASuggestedHashTag() throws IOException {
         ShardedStore store = servers.open("abc");
 
         assertThatThrownBy(() -> store.write(new WriteBatch()
@@ -64,7 +64,7 @@ class ShardedStoreTest {
     }
 
     @Test
-    void theRecordOfTheServersIsNoEntry() throws IOException {
+    void storedServerListIsHiddenFromClients() throws IOException {
         ShardedStore store = servers.open("abc");
 
         assertThat(LocalServers.entries(store)).isEmpty();
@@ -74,7 +74,7 @@ class ShardedStoreTest {
     }
 
     @Test
-    void anotherListIsRefusedWithBoth() throws IOException {
+    void differentServerListIsRejectedAndTheErrorNamesBothLists() throws IOException {
         servers.open("ab");
 
         assertThatThrownBy(() -> servers.open("abc"))
@@ -102,7 +102,7 @@ class ShardedStoreTest {
     }
 
     @Test
-    void entriesFromBeforeAreNotHidden() throws IOException {
+    void serverWithUnshardedKeysIsRejected() throws IOException {
         servers.at("a").store().put(bytes("old"), bytes("entry"));
 
         assertThatThrownBy(() -> servers.open("ab"))
@@ -111,7 +111,7 @@ class ShardedStoreTest {
     }
 
     @Test
-    void aServerThatCameBackEmptyIsNoticed() throws IOException {
+    void serverThatRestartsEmptyIsDetected() throws IOException {
         ShardedStore store = servers.open("ab");
         fill(store, 20);
         KeyValueStore lost = servers.at("a").store();
@@ -125,7 +125,7 @@ class ShardedStoreTest {
     }
 
     @Test
-    void aServerThatIsDownTakesOnlyItsOwnKeysAlong() throws IOException {
+    void unreachableServerMakesOnlyItsOwnKeysUnavailable() throws IOException {
         fill(servers.open("ab"), 20);
         ShardedStore store = ShardedStore.open(LocalServers.list("ab"), new Shards(server -> {
             if (server.name().equals("a")) {

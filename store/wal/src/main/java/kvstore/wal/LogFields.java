@@ -10,11 +10,11 @@ import kvstore.codec.ExpiringValue;
 import kvstore.codec.LittleEndian;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
-import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
+import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
 import kvstore.fields.FixedLayout;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.ReadFile;
 
 /**
@@ -49,12 +49,12 @@ public final class LogFields {
     /** A corrupt payload larger than this is not split into operations. */
     private static final int MAX_DAMAGED_BYTES = 16 << 20;
 
-    private static final Verdict OK = Verdict.sound("ok");
+    private static final Validity OK = Validity.intact("ok");
 
     private final Path path;
     private final ReadFile file;
     private final long size;
-    private final FieldCutter cutter;
+    private final FieldSplitter splitter;
     private final byte[] header = new byte[LogFormat.RECORD_HEADER_BYTES];
     private LogReader reader;
     private long records;
@@ -63,50 +63,51 @@ public final class LogFields {
     /** Description of the last corrupt sync mark; empty if there is none. */
     private String damagedMark = "";
 
-    private LogFields(Path path, ReadFile file, long size, LogReader reader, FieldCutter cutter) {
+    private LogFields(Path path, ReadFile file, long size, LogReader reader, FieldSplitter splitter) {
         this.path = path;
         this.file = file;
         this.size = size;
         this.reader = reader;
-        this.cutter = cutter;
+        this.splitter = splitter;
     }
 
     /**
      * Splits a log into fields and passes them to the sink.
      *
      * @param file the open log, which this method does not close
-     * @return the verdict on the whole log: intact, containing a corrupt mark, or torn (including what recovery keeps)
+     * @return the validity of the whole log: intact, containing a corrupt mark, or torn (including what recovery keeps)
      * @throws CorruptionException for the first corruption, after all fields have been emitted
      */
-    public static Verdict cut(Path path, ReadFile file, FieldSink sink) throws IOException {
-        FieldCutter cutter = new FieldCutter(sink);
+    public static Validity split(Path path, ReadFile file, FieldSink sink) throws IOException {
+        FieldSplitter splitter = new FieldSplitter(sink);
         long size = file.size();
-        LogReader reader = cutFileHeader(path, file, size, cutter);
-        Verdict verdict = new LogFields(path, file, size, reader, cutter).cutRecords();
-        cutter.finish();
-        return verdict;
+        LogReader reader = splitFileHeader(path, file, size, splitter);
+        Validity validity = new LogFields(path, file, size, reader, splitter).splitRecords();
+        splitter.finish();
+        return validity;
     }
 
-    private static LogReader cutFileHeader(Path path, ReadFile file, long size, FieldCutter cutter) throws IOException {
-        cutter.part("file header");
+    private static LogReader splitFileHeader(Path path, ReadFile file, long size, FieldSplitter splitter)
+            throws IOException {
+        splitter.part("file header");
         try {
             LogReader reader = LogReader.over(path, file, size);
-            cutter.judge(LogFormat.FILE_CHECKSUM_OFFSET, OK);
-            cutter.fields(FILE_HEADER, size);
+            splitter.mark(LogFormat.FILE_CHECKSUM_OFFSET, OK);
+            splitter.fields(FILE_HEADER, size);
             return reader;
         } catch (UnsupportedFormatException e) {
-            cutter.judge(LogFormat.FILE_CHECKSUM_OFFSET, OK);
-            cutter.remark(LogFormat.VERSION_OFFSET, "newer than this program");
-            cutter.fields(FILE_HEADER, size);
-            cutter.bytesTo(size, "bytes", Verdict.none());
+            splitter.mark(LogFormat.FILE_CHECKSUM_OFFSET, OK);
+            splitter.remark(LogFormat.VERSION_OFFSET, "newer than this program");
+            splitter.fields(FILE_HEADER, size);
+            splitter.bytesTo(size, "bytes", Validity.none());
             throw e;
         } catch (CorruptionException e) {
-            cutter.damage(e);
-            cutter.fields(FILE_HEADER, size);
+            splitter.damage(e);
+            splitter.fields(FILE_HEADER, size);
             if (size < LogFormat.FILE_HEADER_BYTES) {
                 throw e;
             }
-            return cutUpToSoundHeader(LogReader.overUnchecked(path, file, size), cutter);
+            return splitUpToSoundHeader(LogReader.overUnchecked(path, file, size), splitter);
         }
     }
 
@@ -114,48 +115,48 @@ public final class LogFields {
      * Record checksums cover the log number, so valid records can be found if that field of the corrupt file header is
      * intact.
      */
-    private static LogReader cutUpToSoundHeader(LogReader reader, FieldCutter cutter) throws IOException {
+    private static LogReader splitUpToSoundHeader(LogReader reader, FieldSplitter splitter) throws IOException {
         boolean found = reader.skipToSoundHeader(LogFormat.FILE_HEADER_BYTES);
         if (!found || reader.position() > LogFormat.FILE_HEADER_BYTES) {
             long end = found ? reader.position() : reader.recordsEnd();
             if (end > LogFormat.FILE_HEADER_BYTES) {
-                cutter.part("records that cannot be told apart, since the file header is damaged");
-                cutter.bytesTo(end, "bytes", Verdict.none());
+                splitter.part("records that cannot be told apart, since the file header is damaged");
+                splitter.bytesTo(end, "bytes", Validity.none());
             }
             reader.skipTo(end, reader.nextSequence());
         }
         return reader;
     }
 
-    private Verdict cutRecords() throws IOException {
+    private Validity splitRecords() throws IOException {
         boolean marked = false;
         while (true) {
             ReadResult result;
             try {
                 result = nextOfTwo();
             } catch (CorruptionException e) {
-                cutDamagedRecord(e);
+                splitDamagedRecord(e);
                 continue;
             }
             switch (result) {
                 case ReadResult.Batch batch -> {
                     marked = false;
-                    cutRecord(batch);
+                    splitRecord(batch);
                 }
                 case ReadResult.Mark mark -> {
                     marked = true;
-                    cutMark(mark);
+                    splitMark(mark);
                 }
                 case ReadResult.TornTail tail -> {
-                    return cutTornTail(tail);
+                    return splitTornTail(tail);
                 }
                 default -> {
-                    cutRoom();
+                    splitRoom();
                     String words = records(records) + ", "
                             + (marked ? "closed cleanly" : "open, or not closed: recovery keeps all of them");
                     return damagedMark.isEmpty()
-                            ? Verdict.sound(words)
-                            : Verdict.lost(words + "; but a " + damagedMark);
+                            ? Validity.intact(words)
+                            : Validity.lost(words + "; but a " + damagedMark);
                 }
             }
         }
@@ -180,108 +181,108 @@ public final class LogFields {
         return reader.next();
     }
 
-    private void cutRecord(ReadResult.Batch batch) throws IOException {
+    private void splitRecord(ReadResult.Batch batch) throws IOException {
         records++;
         int count = batch.count();
-        cutter.part("record " + records + ": sequence " + batch.sequence() + ", " + count
+        splitter.part("record " + records + ": sequence " + batch.sequence() + ", " + count
                 + (count == 1 ? " operation" : " operations"));
-        cutter.judge(batch.offset() + LogFormat.HEADER_CHECKSUM_OFFSET, OK);
-        cutter.judge(batch.offset() + LogFormat.PAYLOAD_CHECKSUM_OFFSET, OK);
-        cutter.fields(RECORD_HEADER, LogFormat.RECORD_HEADER_BYTES);
-        cutOperations(batch.operations());
+        splitter.mark(batch.offset() + LogFormat.HEADER_CHECKSUM_OFFSET, OK);
+        splitter.mark(batch.offset() + LogFormat.PAYLOAD_CHECKSUM_OFFSET, OK);
+        splitter.fields(RECORD_HEADER, LogFormat.RECORD_HEADER_BYTES);
+        splitOperations(batch.operations());
     }
 
-    private void cutMark(ReadResult.Mark mark) throws IOException {
+    private void splitMark(ReadResult.Mark mark) throws IOException {
         if (!mark.sound()) {
             damagedMark = "damaged mark at offset " + mark.offset() + ", where no operation is missing";
         }
-        cutter.part(mark.sound() ? "mark: all before it is durable" : "damaged mark: no operation is missing");
-        cutter.judge(
+        splitter.part(mark.sound() ? "mark: all before it is durable" : "damaged mark: no operation is missing");
+        splitter.mark(
                 mark.offset() + LogFormat.HEADER_CHECKSUM_OFFSET,
-                mark.sound() ? OK : Verdict.lost("not the checksum of a header here"));
-        cutter.remark(mark.offset() + LogFormat.COUNT_OFFSET, mark.sound() ? "a mark" : "");
-        cutter.fields(RECORD_HEADER, LogFormat.RECORD_HEADER_BYTES);
+                mark.sound() ? OK : Validity.lost("not the checksum of a header here"));
+        splitter.remark(mark.offset() + LogFormat.COUNT_OFFSET, mark.sound() ? "a mark" : "");
+        splitter.fields(RECORD_HEADER, LogFormat.RECORD_HEADER_BYTES);
     }
 
     /** Emits the fields of each operation, and any unparseable remainder as one field. */
-    private void cutOperations(OperationCursor operations) throws IOException {
+    private void splitOperations(OperationCursor operations) throws IOException {
         for (int from = operations.offset(); operations.next(); from = operations.offset()) {
             String kind = switch (operations.kind()) {
                 case PUT -> "a put";
                 case DELETE -> "a delete";
                 case DELETE_RANGE -> "a range deletion";
             };
-            cutter.field(1, "kind", FieldType.U8, kind);
+            splitter.field(1, "kind", FieldType.U8, kind);
             if (operations.kind() == Operations.Kind.DELETE_RANGE) {
-                cutBounds(operations, from + 1);
+                splitBounds(operations, from + 1);
                 continue;
             }
-            cutter.field(operations.keyOffset() - from - 1, "key length", FieldType.VARINT);
-            cutter.field(operations.keyLength(), "key", FieldType.TEXT);
+            splitter.field(operations.keyOffset() - from - 1, "key length", FieldType.VARINT);
+            splitter.field(operations.keyLength(), "key", FieldType.TEXT);
             if (operations.kind().hasValue()) {
                 int keyEnd = operations.keyOffset() + operations.keyLength();
                 int length = operations.valueLength();
                 String remark = length == 0 ? "an empty value" : "";
-                cutter.field(operations.valueOffset() - keyEnd, "value length", FieldType.VARINT, remark);
-                int header = cutHeader(operations);
-                cutter.field(length - header, "value", FieldType.TEXT);
+                splitter.field(operations.valueOffset() - keyEnd, "value length", FieldType.VARINT, remark);
+                int header = splitHeader(operations);
+                splitter.field(length - header, "value", FieldType.TEXT);
             }
         }
-        cutter.field(operations.remaining(), "bytes", FieldType.BYTES, "no operation");
+        splitter.field(operations.remaining(), "bytes", FieldType.BYTES, "no operation");
     }
 
-    private void cutBounds(OperationCursor range, int start) throws IOException {
+    private void splitBounds(OperationCursor range, int start) throws IOException {
         int fromEnd = range.keyOffset() + range.keyLength();
         String remark = range.valueLength() == 0 ? "no upper bound" : "";
-        cutter.field(range.keyOffset() - start, "from length", FieldType.VARINT);
-        cutter.field(range.keyLength(), "from", FieldType.TEXT);
-        cutter.field(range.valueOffset() - fromEnd, "to length", FieldType.VARINT, remark);
-        cutter.field(range.valueLength(), "to", FieldType.TEXT);
+        splitter.field(range.keyOffset() - start, "from length", FieldType.VARINT);
+        splitter.field(range.keyLength(), "from", FieldType.TEXT);
+        splitter.field(range.valueOffset() - fromEnd, "to length", FieldType.VARINT, remark);
+        splitter.field(range.valueLength(), "to", FieldType.TEXT);
     }
 
     /** Emits the TTL header of the value, if it has one, and returns the header's length. */
-    private int cutHeader(OperationCursor operations) throws IOException {
+    private int splitHeader(OperationCursor operations) throws IOException {
         int offset = operations.valueOffset();
         if (!ExpiringValue.is(operations.bytes(), offset, operations.valueLength())) {
             return 0;
         }
-        cutter.field(ExpiringValue.MARK_BYTES, "mark", FieldType.BYTES, "a value that expires");
-        cutter.field(Long.BYTES, "deadline", FieldType.U64, ExpiringValue.deadlineText(operations.bytes(), offset));
+        splitter.field(ExpiringValue.MARK_BYTES, "mark", FieldType.BYTES, "a value that expires");
+        splitter.field(Long.BYTES, "deadline", FieldType.U64, ExpiringValue.deadlineText(operations.bytes(), offset));
         return ExpiringValue.HEADER_BYTES;
     }
 
-    private Verdict cutTornTail(ReadResult.TornTail tail) throws IOException {
+    private Validity splitTornTail(ReadResult.TornTail tail) throws IOException {
         long offset = tail.offset();
-        Verdict torn = Verdict.lost(tail.why());
+        Validity torn = Validity.lost(tail.why());
         String words = "record " + (records + 1) + " torn at " + String.format(Locale.ROOT, "0x%X", offset) + ": "
                 + tail.why() + "; recovery keeps the " + records + " before it";
-        cutter.part(words);
+        splitter.part(words);
         boolean sound = reader.isSoundHeader(offset);
-        cutter.judge(offset, sound ? OK : torn);
-        cutter.fields(RECORD_HEADER, size - offset);
+        splitter.mark(offset, sound ? OK : torn);
+        splitter.fields(RECORD_HEADER, size - offset);
         if (sound) {
             readHeader(offset);
-            cutter.judge(cutter.position(), torn);
-            cutter.field(Math.min(payloadLength(), size - cutter.position()), "payload", FieldType.BYTES);
+            splitter.mark(splitter.position(), torn);
+            splitter.field(Math.min(payloadLength(), size - splitter.position()), "payload", FieldType.BYTES);
         }
-        cutter.bytesTo(offset + tail.bytes(), "bytes", Verdict.lost("recovery drops them"));
-        cutRoom();
-        return Verdict.lost(words);
+        splitter.bytesTo(offset + tail.bytes(), "bytes", Validity.lost("recovery drops them"));
+        splitRoom();
+        return Validity.lost(words);
     }
 
     /** Emits a corrupt record and all bytes up to the position where the reader can resume. */
-    private void cutDamagedRecord(CorruptionException damage) throws IOException {
+    private void splitDamagedRecord(CorruptionException damage) throws IOException {
         records++;
         damaged++;
-        cutter.part("record " + records + ": damaged");
+        splitter.part("record " + records + ": damaged");
         if (reader.isSoundHeader(reader.position())) {
-            cutDamagedPayload(damage);
+            splitDamagedPayload(damage);
         } else {
-            cutDamagedHeader(damage);
+            splitDamagedHeader(damage);
         }
         if (damaged == MAX_DAMAGED) {
-            reader.skipTo(Math.max(cutter.position(), reader.recordsEnd()), reader.nextSequence());
-            cutter.bytesTo(reader.position(), "bytes", Verdict.damaged("too many damaged records before them"));
+            reader.skipTo(Math.max(splitter.position(), reader.recordsEnd()), reader.nextSequence());
+            splitter.bytesTo(reader.position(), "bytes", Validity.damaged("too many damaged records before them"));
         }
     }
 
@@ -289,39 +290,39 @@ public final class LogFields {
      * Splits a record with a corrupt payload into fields. The header is valid, so the start of the next record is
      * known.
      */
-    private void cutDamagedPayload(CorruptionException damage) throws IOException {
+    private void splitDamagedPayload(CorruptionException damage) throws IOException {
         long offset = reader.position();
         readHeader(offset);
-        cutter.judge(offset, OK);
-        cutter.damage(damage.offset() == offset ? atPayloadChecksum(damage) : damage);
-        cutter.fields(RECORD_HEADER, LogFormat.RECORD_HEADER_BYTES);
-        long length = Math.min(payloadLength(), size - cutter.position());
+        splitter.mark(offset, OK);
+        splitter.damage(damage.offset() == offset ? atPayloadChecksum(damage) : damage);
+        splitter.fields(RECORD_HEADER, LogFormat.RECORD_HEADER_BYTES);
+        long length = Math.min(payloadLength(), size - splitter.position());
         if (length > MAX_DAMAGED_BYTES) {
-            cutter.field(length, "payload", FieldType.BYTES);
+            splitter.field(length, "payload", FieldType.BYTES);
         } else {
             byte[] payload = new byte[(int) length];
-            file.read(cutter.position(), payload, 0, payload.length);
-            cutOperations(new OperationCursor().reset(payload, 0, payload.length));
+            file.read(splitter.position(), payload, 0, payload.length);
+            splitOperations(new OperationCursor().reset(payload, 0, payload.length));
         }
         long sequence = LittleEndian.getLong(header, LogFormat.SEQUENCE_OFFSET);
-        reader.skipTo(cutter.position(), sequence + LittleEndian.getInt(header, LogFormat.COUNT_OFFSET));
+        reader.skipTo(splitter.position(), sequence + LittleEndian.getInt(header, LogFormat.COUNT_OFFSET));
     }
 
     /**
      * Splits a record with a corrupt header into fields. Its length is unknown, so the next record starts at the next
      * valid header.
      */
-    private void cutDamagedHeader(CorruptionException damage) throws IOException {
+    private void splitDamagedHeader(CorruptionException damage) throws IOException {
         long offset = reader.position();
-        cutter.damage(damage);
+        splitter.damage(damage);
         long end = Math.max(reader.recordsEnd(), Math.min(offset + LogFormat.RECORD_HEADER_BYTES, size));
         if (reader.skipToSoundHeader(offset + 1)) {
             end = reader.position();
         } else {
             reader.skipTo(end, reader.nextSequence());
         }
-        cutter.fields(RECORD_HEADER, end - offset);
-        cutter.bytesTo(end, "bytes", Verdict.damaged("no length to go by"));
+        splitter.fields(RECORD_HEADER, end - offset);
+        splitter.bytesTo(end, "bytes", Validity.damaged("no length to go by"));
     }
 
     private CorruptionException atPayloadChecksum(CorruptionException damage) {
@@ -339,10 +340,10 @@ public final class LogFields {
         return length < 0 || length > Limits.MAX_BATCH_BYTES ? 0 : length;
     }
 
-    private void cutRoom() throws IOException {
-        if (cutter.position() < size) {
-            cutter.part("room");
-            cutter.field(size - cutter.position(), "room", FieldType.ZEROS);
+    private void splitRoom() throws IOException {
+        if (splitter.position() < size) {
+            splitter.part("room");
+            splitter.field(size - splitter.position(), "room", FieldType.ZEROS);
         }
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.ReadFile;
 import org.junit.jupiter.api.Test;
 
@@ -16,15 +16,15 @@ class LogFieldsTest {
         int mark = log.length();
         LogImage image = log.mark().batch("b=2").mark().image();
 
-        assertThat(verdict(image)).isEqualTo(Verdict.sound("2 records, closed cleanly"));
-        assertThat(verdict(image.flipped(mark + LogFormat.PAYLOAD_CHECKSUM_OFFSET, 0)))
-                .isEqualTo(Verdict.lost(
+        assertThat(validity(image)).isEqualTo(Validity.intact("2 records, closed cleanly"));
+        assertThat(validity(image.flipped(mark + LogFormat.PAYLOAD_CHECKSUM_OFFSET, 0)))
+                .isEqualTo(Validity.lost(
                         "2 records, closed cleanly; but a damaged mark at offset 73, where no operation is missing"));
     }
 
-    private static Verdict verdict(LogImage image) throws IOException {
+    private static Validity validity(LogImage image) throws IOException {
         try (ReadFile file = image.onDisk(LogHarness.LOG).openRead(LogHarness.LOG)) {
-            return LogFields.cut(LogHarness.LOG, file, new Nobody());
+            return LogFields.split(LogHarness.LOG, file, new Nobody());
         }
     }
 

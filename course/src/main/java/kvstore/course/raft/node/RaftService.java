@@ -15,7 +15,7 @@ import kvstore.Snapshot;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
 import kvstore.net.RefusedException;
-import kvstore.net.StoreFigures;
+import kvstore.net.StatsMessage;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Change;
@@ -120,7 +120,7 @@ final class RaftService implements StoreService {
                         change)));
             }
             case STATS ->
-                answer.accept(reply.setFigures(StoreFigures.of(stats(replica.status())))
+                answer.accept(reply.setFigures(StatsMessage.of(stats(replica.status())))
                         .build());
             case SYNC -> answer.accept(reply.build()); // acknowledged writes are already durable on a majority
             default ->

@@ -21,8 +21,8 @@ import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.migration.MissingKeys;
@@ -212,8 +212,8 @@ public final class RestoreCommand extends Subcommand {
         requireAllOrNoEtcd(backup, scratch);
         context.note("kv: restoring " + backup.name());
         Path data = context.flags().directoryPath();
-        try (ContinuedCluster next =
-                ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
+        try (RestoredNodeBuilder next =
+                RestoredNodeBuilder.begin(data, node.member(), context.flags().storeOptions())) {
             if (needsTls(backup, scratch)) {
                 next.protect();
             }

@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.RealDisk;
@@ -52,7 +52,7 @@ public final class ClusterBootstrap {
                 .setId(NodeName.newId(name.orElse(DEFAULT_NAME)))
                 .build();
         if (forRestore) {
-            ContinuedCluster.awaitingRestore(directory, self, StoreOptions.defaults());
+            RestoredNodeBuilder.awaitingRestore(directory, self, StoreOptions.defaults());
         } else {
             requireNoData(directory);
             ClusterNode.create(

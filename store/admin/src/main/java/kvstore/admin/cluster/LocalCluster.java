@@ -14,8 +14,8 @@ import kvstore.cli.command.TuningFlags;
 import kvstore.cli.process.ProcessState;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.v1.Checksum;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -156,7 +156,7 @@ public final class LocalCluster implements ClusterNodes {
         for (Member member : members) {
             Path node = directory.resolve(NodeName.of(member.getId()));
             if (forRestore) {
-                ContinuedCluster.awaitingRestore(
+                RestoredNodeBuilder.awaitingRestore(
                         node, new NodeIdentity(cluster, group, member, members), StoreOptions.defaults());
             } else {
                 ClusterNode.create(node, cluster, group, member, members, RealDisk.instance());

@@ -21,7 +21,7 @@ import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.migration.EtcdImport;
 import kvstore.etcd.migration.SourceEtcd;
@@ -168,7 +168,7 @@ public final class EtcdCommand extends CommandGroup {
 
         @FunctionalInterface
         private interface Copy {
-            EtcdImport.Result into(ContinuedCluster cluster, EtcdImport.Progress progress) throws IOException;
+            EtcdImport.Result into(RestoredNodeBuilder cluster, EtcdImport.Progress progress) throws IOException;
         }
 
         /** The default sizes of a store would leave no memory for the reader, which needs an eighth of the heap. */
@@ -180,7 +180,7 @@ public final class EtcdCommand extends CommandGroup {
 
         private int createNode(Copy copy) throws IOException {
             Path data = context.flags().directoryPath();
-            try (ContinuedCluster cluster = ContinuedCluster.begin(data, node.member(), storeOptions())) {
+            try (RestoredNodeBuilder cluster = RestoredNodeBuilder.begin(data, node.member(), storeOptions())) {
                 EtcdImport.Result result;
                 try (ProgressDisplay bar = new ProgressDisplay(context, "import", "reads")) {
                     result = copy.into(cluster, bar::of);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 
 /** A first pass that collects a file's corrupt and lost fields, inside and outside the selection, before rendering. */
 final class CorruptionSummary implements FieldSink {
@@ -39,7 +39,7 @@ final class CorruptionSummary implements FieldSink {
     @Override
     public void field(Field field) throws IOException {
         selection.field(field);
-        if (field.verdict().kind().compareTo(Verdict.Kind.SOUND) > 0) {
+        if (field.validity().kind().compareTo(Validity.Kind.SOUND) > 0) {
             wrongFields++;
             if (wrong.size() < MAX) {
                 wrong.add(new Wrong(field, selection.passes()));

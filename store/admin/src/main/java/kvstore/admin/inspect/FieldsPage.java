@@ -8,7 +8,7 @@ import kvstore.cli.terminal.Output;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
 import kvstore.fields.FieldType;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 
 /**
  * Renders fields as a self-contained, responsive HTML page with dark and light themes and no scripts. Parts are
@@ -21,8 +21,8 @@ final class FieldsPage implements FieldSink {
             @media(prefers-color-scheme:dark){:root{--paper:#14171b;--ink:#e6e9ec;--dim:#a3adb7;--line:#333a42;--band:#1d2228;--good:#7ccf8e;--lost:#e5b558;--bad:#ff8a80;--link:#82b7f0}}
             *{box-sizing:border-box}body{background:var(--paper);color:var(--ink);font:16px/1.5 system-ui,sans-serif;margin:0 auto;max-width:72rem;padding:1rem}
             h1{font-size:1.4rem;overflow-wrap:anywhere}h2{font-size:1rem;display:inline;overflow-wrap:anywhere}a{color:var(--link)}
-            .verdict{border-left:.4rem solid var(--good);padding:.4rem .8rem;background:var(--band);overflow-wrap:anywhere}
-            .verdict.lost{border-color:var(--lost)}.verdict.damaged{border-color:var(--bad)}
+            .validity{border-left:.4rem solid var(--good);padding:.4rem .8rem;background:var(--band);overflow-wrap:anywhere}
+            .validity.lost{border-color:var(--lost)}.validity.damaged{border-color:var(--bad)}
             details{margin:.75rem 0}summary{cursor:pointer;padding:.2rem 0}summary:focus-visible,a:focus-visible{outline:.15rem solid var(--link);outline-offset:.1rem}
             table{border-collapse:collapse;width:100%;table-layout:fixed;font-size:.875rem}
             td,th{padding:.15rem .6rem;border-top:1px solid var(--line);text-align:left;vertical-align:top;font-weight:normal;overflow-wrap:anywhere}
@@ -43,15 +43,16 @@ final class FieldsPage implements FieldSink {
     }
 
     /** Writes the page header. */
-    void begin(String title, Verdict verdict, CorruptionSummary overview, String shown) throws IOException {
+    void begin(String title, Validity validity, CorruptionSummary overview, String shown) throws IOException {
         out.print(Html.pageStart(title, STYLE));
-        out.print("<p class=\"verdict " + name(verdict) + "\">" + Html.escape(Inspection.sentence(verdict)) + "</p>\n");
+        out.print(
+                "<p class=\"verdict " + name(validity) + "\">" + Html.escape(Inspection.sentence(validity)) + "</p>\n");
         out.print("<p>" + Html.escape(shown) + "</p>\n");
         if (!overview.wrong().isEmpty()) {
             out.print("<ul>\n");
             for (CorruptionSummary.Wrong wrong : overview.wrong()) {
                 out.print("<li>" + reference(wrong) + ": "
-                        + Html.escape(reason(wrong.field().verdict())) + "</li>\n");
+                        + Html.escape(reason(wrong.field().validity())) + "</li>\n");
             }
             if (overview.more() > 0) {
                 out.print("<li>and " + overview.more() + " more</li>\n");
@@ -83,21 +84,21 @@ final class FieldsPage implements FieldSink {
     @Override
     public void field(Field field) throws IOException {
         byte[] first = bytes.of(field, 0, FieldType.SHOWN_BYTES);
-        Verdict verdict = field.verdict();
-        boolean sound = verdict.kind() == Verdict.Kind.SOUND;
+        Validity validity = field.validity();
+        boolean sound = validity.kind() == Validity.Kind.SOUND;
         String value =
                 field.type().show(first, field.length()) + (field.note().isEmpty() ? "" : " (" + field.note() + ")");
         long more = field.length() - first.length;
-        out.print("<tr id=\"" + id(field) + "\" class=\"" + (sound ? "" : name(verdict)) + "\"><td class=\"o\">"
+        out.print("<tr id=\"" + id(field) + "\" class=\"" + (sound ? "" : name(validity)) + "\"><td class=\"o\">"
                 + offset(field)
                 + "</td><td class=\"h\">" + HEX.formatHex(first)
                 + (more > 0 ? " <span class=\"more\">and " + more + " more bytes</span>" : "")
                 + "</td><th class=\"n\" scope=\"row\">" + Html.escape(field.name()) + "</th><td class=\"v\">"
                 + Html.escape(value));
         if (sound) {
-            out.print(" <span class=\"sound\">" + Html.escape(verdict.words()) + "</span>");
-        } else if (verdict.kind() != Verdict.Kind.NONE) {
-            out.print("<div class=\"why\">" + Html.escape(reason(verdict)) + "</div>");
+            out.print(" <span class=\"sound\">" + Html.escape(validity.words()) + "</span>");
+        } else if (validity.kind() != Validity.Kind.NONE) {
+            out.print("<div class=\"why\">" + Html.escape(reason(validity)) + "</div>");
         }
         out.print("</td></tr>\n");
     }
@@ -121,12 +122,12 @@ final class FieldsPage implements FieldSink {
         }
     }
 
-    private static String reason(Verdict verdict) {
-        return name(verdict) + ": " + verdict.words();
+    private static String reason(Validity validity) {
+        return name(validity) + ": " + validity.words();
     }
 
-    private static String name(Verdict verdict) {
-        return verdict.kind().name().toLowerCase(Locale.ROOT);
+    private static String name(Validity validity) {
+        return validity.kind().name().toLowerCase(Locale.ROOT);
     }
 
     private static String id(Field field) {

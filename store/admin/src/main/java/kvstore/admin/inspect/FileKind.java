@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import kvstore.CorruptionException;
 import kvstore.directory.FileNames;
-import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
-import kvstore.fields.Verdict;
+import kvstore.fields.FieldSplitter;
+import kvstore.fields.Validity;
 import kvstore.files.TextFields;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
@@ -30,75 +30,75 @@ public enum FileKind {
             "manifest, a log of edits",
             (disk, path, file) -> false,
             FileNames.MANIFEST::equals,
-            (disk, path, file, sink) -> LogFields.cut(path, file, sink)),
+            (disk, path, file, sink) -> LogFields.split(path, file, sink)),
     LOG(
             "log",
             (disk, path, file) -> LogInspector.recognises(disk, path),
             name -> name.equals(FileNames.LOG)
                     || FileNames.sealedLogNumber(name).isPresent(),
-            (disk, path, file, sink) -> LogFields.cut(path, file, sink)),
+            (disk, path, file, sink) -> LogFields.split(path, file, sink)),
     TABLE_1(
             "sorted table, format 1",
             (disk, path, file) -> SsTableInspector.recognises(disk, path),
             name -> false,
-            SsTableFields::cut),
+            SsTableFields::split),
     TABLE_2(
             "sorted table, format 2",
             (disk, path, file) -> BlockTableInspector.recognises(disk, path) && !BlockTable.isPartitioned(file),
             name -> false,
-            BlockTableFields::cut),
+            BlockTableFields::split),
     TABLE_3(
             "sorted table, format 3",
             (disk, path, file) -> BlockTable.isPartitioned(file),
             name -> false,
-            BlockTableFields::cut),
+            BlockTableFields::split),
     STORE(
             "the name of the engine",
             (disk, path, file) -> TextFields.isStore(file),
             FileNames.STORE::equals,
-            TextFields::cutStore),
+            TextFields::splitStore),
     INVENTORY(
             "inventory",
             (disk, path, file) -> TextFields.isInventory(file),
             FileNames.INVENTORY::equals,
-            TextFields::cutInventory),
-    CLOCK("clock", (disk, path, file) -> TextFields.isClock(file), FileNames.CLOCK::equals, TextFields::cutClock),
+            TextFields::splitInventory),
+    CLOCK("clock", (disk, path, file) -> TextFields.isClock(file), FileNames.CLOCK::equals, TextFields::splitClock),
     REPLICATION(
             "state of replication",
             (disk, path, file) -> TextFields.isReplication(file),
             name -> false,
-            (disk, path, file, sink) -> TextFields.cutReplication(path, file, sink)),
+            (disk, path, file, sink) -> TextFields.splitReplication(path, file, sink)),
     SIMPLE_MANIFEST(
             "manifest of week3",
             (disk, path, file) -> TextFields.isSimpleManifest(file),
             name -> false,
-            (disk, path, file, sink) -> TextFields.cutSimpleManifest(path, file, sink)),
+            (disk, path, file, sink) -> TextFields.splitSimpleManifest(path, file, sink)),
     LOCK(
             "lock",
             (disk, path, file) -> false,
             FileNames.LOCK::equals,
-            (disk, path, file, sink) -> TextFields.cutLock(file, sink)),
+            (disk, path, file, sink) -> TextFields.splitLock(file, sink)),
 
     /** A capture of the commands that a client sent to a Redis server. */
     COMMANDS(
             "commands for a Redis server",
             (disk, path, file) -> false,
             name -> name.endsWith(".commands"),
-            (disk, path, file, sink) -> CommandFields.cut(path, file, sink)),
+            (disk, path, file, sink) -> CommandFields.split(path, file, sink)),
 
     /** A capture of a Redis server's replies. */
     REPLIES(
             "replies of a Redis server",
             (disk, path, file) -> false,
             name -> name.endsWith(".replies"),
-            (disk, path, file, sink) -> ReplyFields.cut(path, file, sink)),
+            (disk, path, file, sink) -> ReplyFields.split(path, file, sink)),
 
     /** A file that has a table's name but no valid footer. */
     BROKEN_TABLE(
             "sorted table without its end",
             (disk, path, file) -> false,
             name -> FileNames.tableNumber(name).isPresent(),
-            FileKind::cutBroken);
+            FileKind::splitBroken);
 
     @FunctionalInterface
     private interface Recogniser {
@@ -107,7 +107,7 @@ public enum FileKind {
 
     @FunctionalInterface
     private interface Cutting {
-        Verdict cut(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException;
+        Validity split(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException;
     }
 
     private final String title;
@@ -146,25 +146,25 @@ public enum FileKind {
     /**
      * Parses a file into fields.
      *
-     * @return the verdict for the whole file
+     * @return the validity of the whole file
      * @throws CorruptionException if the file is corrupt; thrown after all parsable fields have been emitted
      */
-    public Verdict cut(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
-        return cutting.cut(disk, path, file, sink);
+    public Validity split(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
+        return cutting.split(disk, path, file, sink);
     }
 
     /** Emits the file as one opaque field, because a table cannot be parsed without its footer. */
-    private static Verdict cutBroken(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
+    private static Validity splitBroken(Disk disk, Path path, ReadFile file, FieldSink sink) throws IOException {
         long size = file.size();
-        FieldCutter cutter = new FieldCutter(sink);
-        cutter.part("bytes of a table whose end is missing");
-        cutter.damage(new CorruptionException(
+        FieldSplitter splitter = new FieldSplitter(sink);
+        splitter.part("bytes of a table whose end is missing");
+        splitter.damage(new CorruptionException(
                 path,
                 Math.max(0, size - Integer.BYTES),
                 "a table's magic number, the letters KVST or KVT2",
                 "another end"));
-        cutter.bytesTo(size, "bytes", Verdict.none());
-        cutter.finish();
-        return Verdict.none();
+        splitter.bytesTo(size, "bytes", Validity.none());
+        splitter.finish();
+        return Validity.none();
     }
 }

@@ -9,7 +9,7 @@ import kvstore.cli.terminal.Output;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
 import kvstore.fields.FieldType;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 
 /**
  * Renders fields as an annotated hex dump for 80 columns: offset, bytes, name and value.
@@ -76,13 +76,13 @@ public final class HexDump implements FieldSink {
             String left = hasBytes ? offset(field.offset() + at) + GAP + hex(field, at) : "";
             String name = row == 0 ? field.name() : "";
             String value = row < values.size() ? values.get((int) row) : "";
-            print(left, name, value, row == 0 ? field.verdict() : Verdict.none());
+            print(left, name, value, row == 0 ? field.validity() : Validity.none());
         }
         if (rows > most) {
             long more = field.length() - most * ROW_BYTES;
             out.println(" ".repeat(2 + offsetDigits) + GAP + "... " + more + " more bytes");
         }
-        reason(field.verdict());
+        reason(field.validity());
     }
 
     @Override
@@ -101,19 +101,19 @@ public final class HexDump implements FieldSink {
         return HEX.formatHex(bytes.of(field, at, ROW_BYTES));
     }
 
-    private void print(String left, String name, String value, Verdict verdict) throws IOException {
-        boolean ok = verdict.kind() == Verdict.Kind.SOUND;
+    private void print(String left, String name, String value, Validity validity) throws IOException {
+        boolean ok = validity.kind() == Validity.Kind.SOUND;
         String line = padded(left, nameColumn)
                 + (name.isEmpty() && value.isEmpty() ? "" : padded(name, NAME_COLUMNS) + " ")
                 + value;
-        out.println(line.stripTrailing() + (ok ? GAP + painted(verdict.words(), "32") : ""));
+        out.println(line.stripTrailing() + (ok ? GAP + painted(validity.words(), "32") : ""));
     }
 
-    /** Prints an error verdict on separate lines, because it is too long for the value column. */
-    private void reason(Verdict verdict) throws IOException {
-        if (verdict.kind() == Verdict.Kind.DAMAGED || verdict.kind() == Verdict.Kind.LOST) {
-            String words = verdict.kind().name() + ": " + verdict.words();
-            String colour = verdict.kind() == Verdict.Kind.DAMAGED ? "1;31" : "33";
+    /** Prints the reason for invalid bytes on separate lines, because it is too long for the value column. */
+    private void reason(Validity validity) throws IOException {
+        if (validity.kind() == Validity.Kind.DAMAGED || validity.kind() == Validity.Kind.LOST) {
+            String words = validity.kind().name() + ": " + validity.words();
+            String colour = validity.kind() == Validity.Kind.DAMAGED ? "1;31" : "33";
             for (String line : LineWrapper.of(shown(words), COLUMNS - nameColumn)) {
                 out.println(" ".repeat(nameColumn) + painted(line, colour));
             }

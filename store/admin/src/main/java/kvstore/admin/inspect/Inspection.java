@@ -8,7 +8,7 @@ import kvstore.CorruptionException;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Output;
 import kvstore.fields.FieldSink;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +47,12 @@ public final class Inspection {
             out.println(line);
         }
         FieldFilter selection = selection(new HexDump(bytes, out, look, extent.full()), extent);
-        Verdict verdict = cut(selection);
+        Validity validity = cut(selection);
         out.println("");
         if (selection.shown() < selection.parts()) {
             out.println(shown(selection));
         }
-        String words = "verdict: " + sentence(verdict);
+        String words = "verdict: " + sentence(validity);
         for (String line : LineWrapper.of(look.ascii() ? HexDump.ascii(words) : words, 80)) {
             out.println(line);
         }
@@ -62,11 +62,11 @@ public final class Inspection {
     /** Writes an HTML page. */
     public void page(Extent extent) throws IOException {
         CorruptionSummary overview = new CorruptionSummary(extent.from(), extent.parts());
-        Verdict verdict = cut(overview);
+        Validity validity = cut(overview);
         FieldFilter all = overview.selection();
         FieldBytes bytes = new FieldBytes(file);
         FieldsPage page = new FieldsPage(bytes, out);
-        page.begin(title(bytes), verdict, overview, shown(all) + ", with " + all.fields() + " fields in all");
+        page.begin(title(bytes), validity, overview, shown(all) + ", with " + all.fields() + " fields in all");
         cut(selection(page, extent));
         page.end();
         finish();
@@ -76,14 +76,14 @@ public final class Inspection {
     public void json(Extent extent) throws IOException {
         FieldBytes bytes = new FieldBytes(file);
         FieldFilter selection = selection(new JsonFields(bytes, out, extent.full()), extent);
-        Verdict verdict = cut(selection);
+        Validity validity = cut(selection);
         JsonObject whole = new JsonObject();
         whole.addProperty("file", path.toString());
         whole.addProperty("kind", kind.title());
         whole.addProperty("bytes", bytes.fileBytes());
         whole.addProperty("parts", selection.parts());
         whole.addProperty("fields", selection.fields());
-        JsonFields.addVerdict(whole, verdict);
+        JsonFields.addVerdict(whole, validity);
         out.println(JsonFields.GSON.toJson(whole));
         finish();
     }
@@ -92,11 +92,11 @@ public final class Inspection {
         return Escaping.visible(path.toString()) + ": " + kind.title() + ", " + bytes.fileBytes() + " bytes";
     }
 
-    static String sentence(Verdict verdict) {
-        return switch (verdict.kind()) {
-            case NONE, LOST -> verdict.words();
-            case SOUND -> "sound, " + verdict.words();
-            case DAMAGED -> "damaged " + verdict.words();
+    static String sentence(Validity validity) {
+        return switch (validity.kind()) {
+            case NONE, LOST -> validity.words();
+            case SOUND -> "sound, " + validity.words();
+            case DAMAGED -> "damaged " + validity.words();
         };
     }
 
@@ -110,13 +110,13 @@ public final class Inspection {
                 : selection.shown() + " of " + selection.parts() + " parts; --from and --limit choose";
     }
 
-    private Verdict cut(FieldSink sink) throws IOException {
+    private Validity cut(FieldSink sink) throws IOException {
         try {
-            return kind.cut(disk, path, file, sink);
+            return kind.split(disk, path, file, sink);
         } catch (CorruptionException e) {
             damage = e;
-            return new Verdict(
-                    Verdict.Kind.DAMAGED,
+            return new Validity(
+                    Validity.Kind.DAMAGED,
                     "at offset " + e.offset() + String.format(Locale.ROOT, " (0x%X)", e.offset()) + ", expected "
                             + e.expected() + ", found " + e.found());
         }

@@ -10,7 +10,7 @@ import kvstore.cli.terminal.Output;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
 import kvstore.fields.FieldType;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 
 /** Renders fields as JSON Lines, one object per field. */
 final class JsonFields implements FieldSink {
@@ -44,8 +44,8 @@ final class JsonFields implements FieldSink {
         line.addProperty("type", field.type().name().toLowerCase(Locale.ROOT));
         line.addProperty("value", field.type().show(bytes.of(field, 0, FieldType.SHOWN_BYTES), field.length()));
         addIfSaid(line, "note", field.note());
-        if (field.verdict().kind() != Verdict.Kind.NONE) {
-            addVerdict(line, field.verdict());
+        if (field.validity().kind() != Validity.Kind.NONE) {
+            addVerdict(line, field.validity());
         }
         line.addProperty("hex", HexFormat.of().formatHex(bytes.of(field, 0, most)));
         out.println(GSON.toJson(line));
@@ -59,9 +59,9 @@ final class JsonFields implements FieldSink {
         out.println(GSON.toJson(line));
     }
 
-    static void addVerdict(JsonObject line, Verdict verdict) {
-        line.addProperty("verdict", verdict.kind().name().toLowerCase(Locale.ROOT));
-        addIfSaid(line, "words", verdict.words());
+    static void addVerdict(JsonObject line, Validity validity) {
+        line.addProperty("verdict", validity.kind().name().toLowerCase(Locale.ROOT));
+        addIfSaid(line, "words", validity.words());
     }
 
     private static void addIfSaid(JsonObject line, String name, String text) {

@@ -14,7 +14,7 @@ import kvstore.StoreOptions;
 import kvstore.cli.terminal.Output;
 import kvstore.fields.Field;
 import kvstore.fields.FieldType;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.ReadFile;
 import kvstore.io.RealDisk;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +50,7 @@ class InspectionTest {
     @Test
     void bytesPastTheEndAreRejected() throws IOException {
         FieldBytes bytes = new FieldBytes(new Growing(before.length, after));
-        Field pastTheEnd = new Field(before.length - 1, 2, "bytes", FieldType.BYTES, "", Verdict.none());
+        Field pastTheEnd = new Field(before.length - 1, 2, "bytes", FieldType.BYTES, "", Validity.none());
 
         assertThatThrownBy(() -> bytes.of(pastTheEnd, 0, 2)).hasMessageContaining("size=" + before.length);
     }

@@ -13,7 +13,7 @@ public final class LeaderRule {
 
     private LeaderRule() {}
 
-    public enum Verdict {
+    public enum Decision {
         STAY,
         /** Transfer leadership to a voter that {@linkplain #isImprovement is an improvement}. */
         TRANSFER_TO_FITTER,
@@ -49,18 +49,18 @@ public final class LeaderRule {
      *
      * @param successors the fitness of each voter that is reachable and up to date
      */
-    public static Verdict decide(
+    public static Decision decide(
             Health own, Lag lag, Isolation isolation, List<Fitness> successors, ClusterTiming timing) {
         if (lag.inFsync || lag.inApply.compareTo(resignationDelay(timing)) > 0) {
-            return Verdict.WITHHOLD_HEARTBEATS;
+            return Decision.WITHHOLD_HEARTBEATS;
         }
         Fitness standing = standing(own, lag, timing);
         if (successors.stream().anyMatch(successor -> isImprovement(successor, standing))) {
-            return Verdict.TRANSFER_TO_FITTER;
+            return Decision.TRANSFER_TO_FITTER;
         }
         // The next leader may be isolated too, so these transfers back off exponentially.
         Duration delay = timing.failoverTimeout().multipliedBy(1L << Math.min(isolation.transfers, MAX_DOUBLINGS));
-        return isolation.length.compareTo(delay) > 0 ? Verdict.TRANSFER_TO_UNREACHABLE : Verdict.STAY;
+        return isolation.length.compareTo(delay) > 0 ? Decision.TRANSFER_TO_UNREACHABLE : Decision.STAY;
     }
 
     /** Returns the fitness that a successor must exceed. It leaves out the faults that overload causes on all nodes. */

@@ -12,8 +12,8 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.health.Candidate;
 import kvstore.cluster.health.Fitness;
 import kvstore.cluster.health.LeaderRule;
+import kvstore.cluster.health.LeaderRule.Decision;
 import kvstore.cluster.health.LeaderRule.Isolation;
-import kvstore.cluster.health.LeaderRule.Verdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +36,7 @@ public final class Resignation {
     private final AtomicInteger isolatedChecks = new AtomicInteger();
 
     private final AtomicInteger isolatedTransfers = new AtomicInteger();
-    private volatile Verdict verdict = Verdict.STAY;
+    private volatile Decision decision = Decision.STAY;
 
     public Resignation(
             GroupMember member,
@@ -55,8 +55,8 @@ public final class Resignation {
     public void decide() {
         Isolation isolation = observeIsolation();
         // Whatever the role: an elected leader does not count as one until its disk has stored its first entry.
-        verdict = LeaderRule.decide(monitor.health(), monitor.lag(), isolation, successors(), member.timing());
-        withholdHeartbeats.accept(verdict == Verdict.WITHHOLD_HEARTBEATS);
+        decision = LeaderRule.decide(monitor.health(), monitor.lag(), isolation, successors(), member.timing());
+        withholdHeartbeats.accept(decision == Decision.WITHHOLD_HEARTBEATS);
     }
 
     /** A leader that is fit has no use for the successors, whose selection reads the log. */
@@ -82,12 +82,12 @@ public final class Resignation {
         return neighbours.voters().stream().map(peer -> peer.member().getId()).toList();
     }
 
-    /** Makes the transfer that the last verdict demands, if any, and blocks until it has ended. Call periodically. */
+    /** Makes the transfer that the last decision demands, if any, and blocks until it has ended. Call periodically. */
     public void transfer() throws IOException {
-        Verdict due = member.isRaftLeader() ? verdict : Verdict.STAY;
-        if (due == Verdict.TRANSFER_TO_FITTER) {
+        Decision due = member.isRaftLeader() ? decision : Decision.STAY;
+        if (due == Decision.TRANSFER_TO_FITTER) {
             var _ = leadership.transfer(leadership::isImprovement, id -> false);
-        } else if (due == Verdict.TRANSFER_TO_UNREACHABLE && isolatedChecks.getAndSet(0) > 0) {
+        } else if (due == Decision.TRANSFER_TO_UNREACHABLE && isolatedChecks.getAndSet(0) > 0) {
             transferToUnreachableVoter();
         }
     }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import kvstore.StoreStats;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.state.GroupStore;
-import kvstore.net.StoreFigures;
+import kvstore.net.StatsMessage;
 import kvstore.net.client.AddedStats;
 import kvstore.net.link.Failures;
 import kvstore.net.link.Ranges;
@@ -45,7 +45,7 @@ public final class Maintenance implements Closeable {
 
     private void run(Request request, Reply.Builder reply) throws IOException {
         switch (request.getOperationCase()) {
-            case STATS -> reply.setFigures(StoreFigures.of(stats()));
+            case STATS -> reply.setFigures(StatsMessage.of(stats()));
             case FLUSH ->
                 forEach(store -> {
                     store.flush();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.health.LeaderRule.Decision;
 import kvstore.cluster.health.LeaderRule.Isolation;
 import kvstore.cluster.health.LeaderRule.Lag;
-import kvstore.cluster.health.LeaderRule.Verdict;
 import kvstore.cluster.v1.ReplicaHealth;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +17,7 @@ class LeaderRuleTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # the leader's store, stalled disk, full disk and isolation; the best successor; the verdict
+            # the leader's store, stalled disk, full disk and isolation; the best successor; the decision
             INTACT,  false, false, false, FIT,      STAY
             INTACT,  true,  false, true,  FIT,      STAY
             INTACT,  false, true,  false, FIT,      TRANSFER_TO_FITTER
@@ -27,7 +27,12 @@ class LeaderRuleTest {
             STALLED, false, false, false, ISOLATED, STAY
             """)
     void leaderResignsForAStrictlyFitterVoterButNotForFaultsThatOverloadCauses(
-            ReplicaHealth store, boolean stalled, boolean full, boolean isolated, Fitness successor, Verdict expected) {
+            ReplicaHealth store,
+            boolean stalled,
+            boolean full,
+            boolean isolated,
+            Fitness successor,
+            Decision expected) {
         Health own = new Health(store, stalled, full, isolated);
 
         assertThat(LeaderRule.decide(own, Lag.NONE, Isolation.NONE, List.of(successor), TIMING))
@@ -36,7 +41,7 @@ class LeaderRuleTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # behind in an fsync; seconds behind in applying, in a read, and isolated; earlier transfers; the verdict
+            # behind in an fsync; seconds behind in applying, in a read, and isolated; earlier transfers; the decision
             false, 6, 6, 3,   0,  STAY
             true,  0, 0, 0,   0,  WITHHOLD_HEARTBEATS
             false, 7, 7, 9,   0,  WITHHOLD_HEARTBEATS
@@ -46,7 +51,7 @@ class LeaderRuleTest {
             false, 0, 0, 193, 99, TRANSFER_TO_UNREACHABLE
             """)
     void leaderResignsOnceItsFollowersHaveLongBeenBetterOff(
-            boolean fsync, int apply, int read, int isolated, int transfers, Verdict expected) {
+            boolean fsync, int apply, int read, int isolated, int transfers, Decision expected) {
         Health own = new Health(ReplicaHealth.INTACT, true, false, false);
         Lag lag = new Lag(fsync, Duration.ofSeconds(apply), Duration.ofSeconds(read));
         Isolation isolation = new Isolation(Duration.ofSeconds(isolated), transfers);

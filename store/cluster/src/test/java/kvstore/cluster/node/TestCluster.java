@@ -128,7 +128,7 @@ public final class TestCluster implements Closeable {
         TestCluster cluster = new TestCluster(directory, STABLE);
         Member first = newMember("n1");
         cluster.members.put("n1", first);
-        ContinuedCluster.awaitingRestore(cluster.directoryOf("n1"), first, options());
+        RestoredNodeBuilder.awaitingRestore(cluster.directoryOf("n1"), first, options());
         cluster.startAll();
         return cluster;
     }

@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.health.LeaderRule;
 import org.junit.jupiter.api.Test;
 
 class FsyncLagTest {
+    private static final long TOLERANCE_SECONDS =
+            LeaderRule.resignationDelay(ClusterTiming.DEFAULT).toSeconds();
+
     private final AtomicLong nanos = new AtomicLong();
     private final FsyncLag lag = new FsyncLag(ClusterTiming.DEFAULT, nanos::get);
 
     @Test
     void leaderThatStaysBehindAFastFollowerHasStalled() {
         assertThat(isExcessiveAt(0, 1, 2)).isFalse();
-        assertThat(isExcessiveAt(6, 1, 2)).isFalse();
-        assertThat(isExcessiveAt(7, 1, 2)).isTrue();
+        assertThat(isExcessiveAt(TOLERANCE_SECONDS, 1, 2)).isFalse();
+        assertThat(isExcessiveAt(TOLERANCE_SECONDS + 1, 1, 2)).isTrue();
     }
 
     @Test
@@ -32,14 +36,16 @@ class FsyncLagTest {
 
     @Test
     void slowFollowerRaisesTheTolerance() {
-        lag.followerAppendedIn(TimeUnit.SECONDS.toNanos(5));
+        long appendSeconds = 5;
+        long raised = TOLERANCE_SECONDS + 4 * appendSeconds; // the leader may take as long as four such appends
+        lag.followerAppendedIn(TimeUnit.SECONDS.toNanos(appendSeconds));
 
         assertThat(isExcessiveAt(0, 1, 2)).isFalse();
-        assertThat(isExcessiveAt(26, 1, 2)).isFalse();
-        assertThat(isExcessiveAt(27, 1, 2)).isTrue();
+        assertThat(isExcessiveAt(raised, 1, 2)).isFalse();
+        assertThat(isExcessiveAt(raised + 1, 1, 2)).isTrue();
     }
 
-    private boolean isExcessiveAt(int second, long leaderIndex, long followerIndex) {
+    private boolean isExcessiveAt(long second, long leaderIndex, long followerIndex) {
         nanos.set(TimeUnit.SECONDS.toNanos(second));
         lag.update(leaderIndex, followerIndex);
         return lag.isExcessive();

@@ -75,7 +75,7 @@ class GroupStoreTest {
                 GroupStore late = open("late")) {
             early.apply(1, 1, entry(0, put(0, 0, "k", large), put(0, 0, "k", large)));
 
-            for (long index = 1; index <= 2 + RecentChanges.MOST_BYTES / large.length(); index++) {
+            for (long index = 1; index <= 2 + RecentChanges.MAX_BYTES / large.length(); index++) {
                 late.apply(1, index, entry(0, put(0, 0, "k", large)));
             }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import kvstore.KeyValueStore;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.codec.Printable;
 import kvstore.etcd.mvcc.Budget;
@@ -51,12 +51,12 @@ public final class EtcdImport {
     }
 
     /** Imports into a new cluster, which the caller finishes afterwards. */
-    public static Result run(SourceEtcd source, ContinuedCluster cluster, Progress progress) throws IOException {
+    public static Result run(SourceEtcd source, RestoredNodeBuilder cluster, Progress progress) throws IOException {
         return new EtcdImport(cluster.enableExtension(), progress).copy(source);
     }
 
     /** Imports a snapshot file into a new cluster, which the caller finishes afterwards. */
-    public static Result run(SnapshotReader source, ContinuedCluster cluster, Progress progress) throws IOException {
+    public static Result run(SnapshotReader source, RestoredNodeBuilder cluster, Progress progress) throws IOException {
         return new EtcdImport(cluster.enableExtension(), progress).copy(source);
     }
 

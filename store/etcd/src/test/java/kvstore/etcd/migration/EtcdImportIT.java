@@ -23,7 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
@@ -50,7 +50,7 @@ class EtcdImportIT {
 
     private EtcdImport.Result importFrom(SourceEtcd source, EtcdImport.Progress progress) throws IOException {
         try (source;
-                ContinuedCluster cluster = ContinuedCluster.begin(
+                RestoredNodeBuilder cluster = RestoredNodeBuilder.begin(
                         directory.resolve("n1"), TestCluster.newMember("n1"), TestCluster.options())) {
             EtcdImport.Result result = EtcdImport.run(source, cluster, progress);
             assertThat(cluster.hasExtension()).isTrue();

@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.etcd.snapshot.SnapshotReader;
 import kvstore.etcd.testing.EtcdClient;
@@ -48,7 +48,7 @@ class SnapshotMigrationIT {
 
     private EtcdImport.Result importSaved() throws IOException {
         try (SnapshotReader file = SnapshotReader.open(directory.resolve("saved.db"), RealDisk.instance());
-                ContinuedCluster cluster = ContinuedCluster.begin(
+                RestoredNodeBuilder cluster = RestoredNodeBuilder.begin(
                         directory.resolve("n1"), TestCluster.newMember("n1"), TestCluster.options())) {
             EtcdImport.Result result = EtcdImport.run(file, cluster, (done, total) -> {});
             var _ = cluster.finish();

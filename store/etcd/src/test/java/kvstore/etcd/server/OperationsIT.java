@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.KeyRange;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.cluster.state.RestoredData;
@@ -89,8 +89,9 @@ class OperationsIT {
         });
     }
 
-    private ContinuedCluster beginNext() throws IOException {
-        return ContinuedCluster.begin(directory.resolve("next/n1"), TestCluster.newMember("n1"), TestCluster.options());
+    private RestoredNodeBuilder beginNext() throws IOException {
+        return RestoredNodeBuilder.begin(
+                directory.resolve("next/n1"), TestCluster.newMember("n1"), TestCluster.options());
     }
 
     private void assertOlderReleasesRefuseNext() {
@@ -218,7 +219,7 @@ class OperationsIT {
                     .as("older releases must refuse it")
                     .startsWith("kvstore backup format 3");
         }
-        try (ContinuedCluster next = beginNext()) {
+        try (RestoredNodeBuilder next = beginNext()) {
             StoredBackup.find(backups, RealDisk.instance())
                     .restore(next, KeyRange.all(), directory, TestCluster.options());
             assertThat(next.finish()).isEqualTo(2);
@@ -229,7 +230,7 @@ class OperationsIT {
 
     @Test
     void olderReleasesRefuseAnImportBeforeItsFirstStart() throws Exception {
-        try (ContinuedCluster next = beginNext()) {
+        try (RestoredNodeBuilder next = beginNext()) {
             assertThat(new BulkLoader(next.enableExtension()).finish(2)).isZero();
             assertThat(next.finish()).isZero();
         }
@@ -258,7 +259,7 @@ class OperationsIT {
                     1,
                     TestCluster.options());
         }
-        try (ContinuedCluster next = beginNext()) {
+        try (RestoredNodeBuilder next = beginNext()) {
             StoredBackup.find(backups, RealDisk.instance()).restore(next, range, directory, TestCluster.options());
             assertThat(next.finish()).isZero();
         }
@@ -276,7 +277,7 @@ class OperationsIT {
             fill(cluster.leader().client());
             before = cluster.node("n2").client().range(all());
         }
-        try (ContinuedCluster next = beginNext()) {
+        try (RestoredNodeBuilder next = beginNext()) {
             Recovery.from(List.of(directory.resolve("n2")), directory, TestCluster.options())
                     .restore(next);
             assertThat(next.finish()).isEqualTo(2);

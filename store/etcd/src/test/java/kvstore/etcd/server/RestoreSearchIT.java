@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.etcd.testing.EtcdCluster;
@@ -170,7 +170,7 @@ class RestoreSearchIT {
             int size = List.of(0, 1, 3, 4).get(random.nextInt(4));
             story.add(size == 0 ? "one waiting node" : size + " nodes");
             if (size == 0) {
-                ContinuedCluster.awaitingRestore(
+                RestoredNodeBuilder.awaitingRestore(
                         home.resolve("n1"), TestCluster.newMember("n1"), TestCluster.options());
                 return EtcdCluster.continued(home).enable();
             }

@@ -18,7 +18,7 @@ import kvstore.KeyRange;
 import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.state.GroupStore;
 import kvstore.io.Disk;
 import kvstore.net.ClusterStore;
@@ -227,7 +227,7 @@ public final class StoredBackup {
      *
      * @param scratch a directory for small temporary files
      */
-    public void restore(ContinuedCluster cluster, KeyRange range, Path scratch, StoreOptions options)
+    public void restore(RestoredNodeBuilder cluster, KeyRange range, Path scratch, StoreOptions options)
             throws IOException {
         forEachGroup(scratch, options, group -> cluster.add(group.store(), range));
     }

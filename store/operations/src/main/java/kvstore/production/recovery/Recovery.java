@@ -17,8 +17,8 @@ import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.VoterSet;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.StoppedNode;
 import kvstore.cluster.node.StoppedNode.DivisionListener;
 import kvstore.cluster.state.Bootstrap;
@@ -125,7 +125,7 @@ public final class Recovery {
         }
         Recovery recovery = new Recovery(nodes, scratch, options);
         for (Path directory : directories) {
-            recovery.usedTls |= ContinuedCluster.isProtected(directory, options.disk());
+            recovery.usedTls |= RestoredNodeBuilder.isProtected(directory, options.disk());
         }
         recovery.look();
         return recovery;
@@ -315,7 +315,7 @@ public final class Recovery {
     }
 
     /** Restores the recovered data into the first node of a new cluster. */
-    public void restore(ContinuedCluster next) throws IOException {
+    public void restore(RestoredNodeBuilder next) throws IOException {
         if (usedTls) {
             next.protect();
         }

@@ -14,7 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.KeyRange;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
@@ -76,8 +76,8 @@ class BackupBucketIT {
         backUp(BackupRun.KEEP_ALL);
 
         Path data = directory.resolve("restored");
-        try (ContinuedCluster begun =
-                ContinuedCluster.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
+        try (RestoredNodeBuilder begun =
+                RestoredNodeBuilder.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
             BackupSelector.of(backups()).only().restore(begun, KeyRange.all(), scratch(), TestCluster.options());
             begun.finish();
         }

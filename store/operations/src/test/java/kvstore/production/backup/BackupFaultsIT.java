@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.FailingDisk;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.io.RealDisk;
 import kvstore.repeat.LongTest;
@@ -200,9 +200,10 @@ class BackupFaultsIT {
     @Test
     void aRunningRestoreIsNotTakenForAnInterruptedOne() throws Exception {
         Path data = directory.resolve("new");
-        try (ContinuedCluster running =
-                ContinuedCluster.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
-            assertThatThrownBy(() -> ContinuedCluster.begin(data, TestCluster.newMember("n1"), TestCluster.options()))
+        try (RestoredNodeBuilder running =
+                RestoredNodeBuilder.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
+            assertThatThrownBy(
+                            () -> RestoredNodeBuilder.begin(data, TestCluster.newMember("n1"), TestCluster.options()))
                     .hasMessageContaining("another restore or recovery is writing to");
 
             assertThat(running.finish()).isZero();

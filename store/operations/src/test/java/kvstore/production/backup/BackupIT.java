@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.FailingDisk;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.RestoredData;
 import kvstore.cluster.v1.Member;
@@ -402,7 +402,7 @@ class BackupIT {
     private ClusterNode restore() throws IOException {
         Path data = directory.resolve("restored");
         Member self = TestCluster.newMember("n1");
-        try (ContinuedCluster begun = ContinuedCluster.begin(data, self, TestCluster.options())) {
+        try (RestoredNodeBuilder begun = RestoredNodeBuilder.begin(data, self, TestCluster.options())) {
             find().restore(begun, KeyRange.all(), directory.resolve("scratch"), TestCluster.options());
             begun.finish();
         }

@@ -19,7 +19,7 @@ import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
@@ -175,7 +175,8 @@ class ShardedBackupIT {
     /** Returns the round number of each key in a new cluster that is restored from a backup. */
     private List<Integer> restore(Path backup) throws IOException {
         Path data = Files.createTempDirectory(directory, "restored");
-        try (ContinuedCluster next = ContinuedCluster.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
+        try (RestoredNodeBuilder next =
+                RestoredNodeBuilder.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
             StoredBackup.find(backup, RealDisk.instance())
                     .restore(next, KeyRange.all(), directory.resolve("scratch"), TestCluster.options());
             assertThat(next.finish()).isEqualTo(KEYS);

@@ -12,7 +12,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
 import kvstore.cluster.members.NodeIdentity;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.GroupCursor;
 import kvstore.cluster.state.GroupSnapshot;
@@ -56,7 +56,7 @@ record SmallCluster(TestCluster nodes, KvClient client) implements Closeable {
 
     /** Restores a backup as the first node of a new cluster, and returns that node's data. */
     static Map<String, String> restore(StoredBackup backup, Path data, StoreOptions options) throws IOException {
-        try (ContinuedCluster next = ContinuedCluster.begin(data, TestCluster.newMember("n1"), options)) {
+        try (RestoredNodeBuilder next = RestoredNodeBuilder.begin(data, TestCluster.newMember("n1"), options)) {
             backup.restore(next, KeyRange.all(), data.resolveSibling("scratch"), TestCluster.options());
             next.finish();
         }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.net.KvClient;
 import kvstore.repeat.LongTest;
@@ -90,7 +90,7 @@ class CorruptStoreRecoveryIT {
             Recovery.CorruptStore skipped = all.corruptStores().get(0);
             assertThat(skipped.damage().file()).isEqualTo(file);
             assertThat(all.mayLoseWrites(skipped)).isFalse();
-            try (ContinuedCluster next = ContinuedCluster.begin(
+            try (RestoredNodeBuilder next = RestoredNodeBuilder.begin(
                     directory.resolve("new"), TestCluster.newMember("n1"), TestCluster.options())) {
                 all.restore(next);
                 assertThat(next.finish()).isEqualTo(KEYS);
@@ -99,7 +99,7 @@ class CorruptStoreRecoveryIT {
             Recovery combined = recovery(leader, stale);
             assertThat(combined.lostQuorums()).isEmpty();
             assertThat(combined.takesEverything()).isTrue();
-            try (ContinuedCluster next = ContinuedCluster.begin(
+            try (RestoredNodeBuilder next = RestoredNodeBuilder.begin(
                     directory.resolve("combined"), TestCluster.newMember("n1"), TestCluster.options())) {
                 combined.restore(next);
                 assertThat(next.finish())

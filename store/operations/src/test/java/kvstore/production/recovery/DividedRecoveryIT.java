@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
@@ -49,7 +49,7 @@ class DividedRecoveryIT {
             assertThat(taken.entries()).contains((long) KEYS);
         }
         Path backedUp = directory.resolve("backed-up");
-        try (ContinuedCluster next = begin(backedUp)) {
+        try (RestoredNodeBuilder next = begin(backedUp)) {
             StoredBackup.find(directory.resolve("backups"), RealDisk.instance())
                     .restore(next, KeyRange.all(), directory.resolve("scratch"), TestCluster.options());
             assertThat(next.finish()).isEqualTo(KEYS);
@@ -71,7 +71,7 @@ class DividedRecoveryIT {
                     assertThat(lost.missing()).containsExactly("n3", "n4");
                 });
         Path recovered = directory.resolve("recovered");
-        try (ContinuedCluster next = begin(recovered)) {
+        try (RestoredNodeBuilder next = begin(recovered)) {
             recovery.restore(next);
             assertThat(next.finish()).isEqualTo(KEYS);
         }
@@ -110,7 +110,7 @@ class DividedRecoveryIT {
             }
         }
         Path restored = directory.resolve("restored");
-        try (ContinuedCluster next = begin(restored)) {
+        try (RestoredNodeBuilder next = begin(restored)) {
             StoredBackup.find(backups, RealDisk.instance())
                     .restore(next, KeyRange.all(), directory.resolve("scratch"), TestCluster.options());
             next.finish();
@@ -118,8 +118,8 @@ class DividedRecoveryIT {
         requireAll(restored);
     }
 
-    private static ContinuedCluster begin(Path data) throws IOException {
-        return ContinuedCluster.begin(data, TestCluster.newMember("n1"), TestCluster.options());
+    private static RestoredNodeBuilder begin(Path data) throws IOException {
+        return RestoredNodeBuilder.begin(data, TestCluster.newMember("n1"), TestCluster.options());
     }
 
     private static void fill(KvClient client) throws IOException {

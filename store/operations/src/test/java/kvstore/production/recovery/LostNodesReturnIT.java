@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -61,7 +61,7 @@ class LostNodesReturnIT {
                 .setLogAddress(survivor.getLogAddress())
                 .build();
         Path data = directory.resolve("new");
-        try (ContinuedCluster next = ContinuedCluster.begin(data, self, TestCluster.options())) {
+        try (RestoredNodeBuilder next = RestoredNodeBuilder.begin(data, self, TestCluster.options())) {
             Recovery.from(List.of(from), directory, TestCluster.options()).restore(next);
             next.finish();
         }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.node.TestCluster;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
@@ -106,7 +106,8 @@ class RecoveryIT {
         assertThat(recovery.copies()).extracting(Recovery.Copy::damage).containsOnly(Optional.empty());
 
         Path data = directory.resolve("new");
-        try (ContinuedCluster next = ContinuedCluster.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
+        try (RestoredNodeBuilder next =
+                RestoredNodeBuilder.begin(data, TestCluster.newMember("n1"), TestCluster.options())) {
             recovery.restore(next);
             assertThat(next.finish()).isEqualTo(KEYS);
         }

@@ -28,8 +28,8 @@ import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.ClientLimit;
 import kvstore.net.KvServer;
-import kvstore.net.PatientService;
 import kvstore.net.Protection;
+import kvstore.net.RetryingService;
 import kvstore.net.StoreService;
 import kvstore.net.link.Leases;
 import kvstore.net.link.Listeners;
@@ -130,7 +130,7 @@ public final class RedisServer implements Closeable {
                 info,
                 new Leases(budget),
                 new ClientMemory(budget.limit() / 2),
-                new ContendedKeys(!(service instanceof PatientService)),
+                new ContendedKeys(!(service instanceof RetryingService)),
                 new FlushGate(),
                 readers,
                 Claim.UNCHECKED);
@@ -199,8 +199,8 @@ public final class RedisServer implements Closeable {
         CommandDecoder decoder = new CommandDecoder(Limits.MAX_VALUE_BYTES, shared.maxCommandBytes());
         // TCP does not tell a client that has gone from one that has only half-closed, so both end the retries.
         AuthState access = new AuthState(
-                service instanceof PatientService patient
-                        ? shared.with(guarded(patient.untilClosed(channel::isInputShutdown)))
+                service instanceof RetryingService retrying
+                        ? shared.with(guarded(retrying.untilClosed(channel::isInputShutdown)))
                         : shared,
                 protection,
                 () -> Caller.at(channel.remoteAddress(), false, TlsAcceptor.claimOf(channel, protection.encryption())));

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import kvstore.CorruptionException;
 import kvstore.codec.Printable;
-import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
+import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.ReadFile;
 
 /** Dissects a capture of RESP client traffic into fields for display, using the server's {@link CommandReader}. */
@@ -58,7 +58,7 @@ public final class CommandFields {
     private final Path path;
     private final ReadFile file;
     private final long size;
-    private final FieldCutter cutter;
+    private final FieldSplitter splitter;
     private final Command command = new Command();
     private final CommandReader reader = new CommandReader(Integer.MAX_VALUE, Long.MAX_VALUE, command);
     private long commands;
@@ -70,7 +70,7 @@ public final class CommandFields {
         this.path = path;
         this.file = file;
         this.size = file.size();
-        this.cutter = new FieldCutter(sink);
+        this.splitter = new FieldSplitter(sink);
     }
 
     /**
@@ -80,11 +80,11 @@ public final class CommandFields {
      * @return the number of commands, and whether the last one is complete
      * @throws CorruptionException if the file contains a malformed command; thrown after all fields have been emitted
      */
-    public static Verdict cut(Path path, ReadFile file, FieldSink sink) throws IOException {
-        return new CommandFields(path, file, sink).cut();
+    public static Validity split(Path path, ReadFile file, FieldSink sink) throws IOException {
+        return new CommandFields(path, file, sink).split();
     }
 
-    private Verdict cut() throws IOException {
+    private Validity split() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(PIECE_BYTES);
         long arrived = 0;
         try {
@@ -97,12 +97,12 @@ public final class CommandFields {
                 bytes.compact();
             }
         } catch (MalformedCommandException e) {
-            cutCommand("command " + (commands + 1));
-            cutter.damage(new CorruptionException(path, end, "a command", "an error in it (" + e.getMessage() + ")"));
-            cutter.bytesTo(size, "bytes", Verdict.none());
-            cutter.finish();
+            splitCommand("command " + (commands + 1));
+            splitter.damage(new CorruptionException(path, end, "a command", "an error in it (" + e.getMessage() + ")"));
+            splitter.bytesTo(size, "bytes", Validity.none());
+            splitter.finish();
         }
-        return verdict();
+        return validity();
     }
 
     private void readAll(ByteBuffer bytes, long arrived) throws IOException {
@@ -116,30 +116,30 @@ public final class CommandFields {
             command.pieces.add(new Piece(part, end - begin));
             if (command.ended) {
                 commands++;
-                cutCommand("command " + commands + ":" + command.shown);
+                splitCommand("command " + commands + ":" + command.shown);
             }
         }
     }
 
-    private void cutCommand(String title) throws IOException {
-        cutter.part(title);
+    private void splitCommand(String title) throws IOException {
+        splitter.part(title);
         for (Piece piece : command.pieces) {
             boolean typed = piece.part() == CommandReader.Part.TYPED_LINE;
-            cutter.field(piece.length(), piece.part().title(), typed ? FieldType.TEXT : FieldType.LINE);
+            splitter.field(piece.length(), piece.part().title(), typed ? FieldType.TEXT : FieldType.LINE);
         }
         command.clear();
     }
 
-    private Verdict verdict() throws IOException {
+    private Validity validity() throws IOException {
         String all = commands + (commands == 1 ? " command" : " commands");
         if (reader.isBetweenCommands() && end == size) {
             if (!command.pieces.isEmpty()) {
-                cutCommand("nothing"); // empty lines form no command
+                splitCommand("nothing"); // empty lines form no command
             }
-            return Verdict.sound(all);
+            return Validity.intact(all);
         }
-        cutCommand("the beginning of a command");
-        cutter.field(size - end, "incomplete", FieldType.TEXT);
-        return new Verdict(Verdict.Kind.NONE, all + ", and the beginning of another one: the rest has not arrived");
+        splitCommand("the beginning of a command");
+        splitter.field(size - end, "incomplete", FieldType.TEXT);
+        return new Validity(Validity.Kind.NONE, all + ", and the beginning of another one: the rest has not arrived");
     }
 }

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import kvstore.CorruptionException;
 import kvstore.codec.Printable;
-import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
+import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.ReadFile;
 
 /**
@@ -24,7 +24,7 @@ public final class ReplyFields {
     private final Path path;
     private final ReadFile file;
     private final long size;
-    private final FieldCutter cutter;
+    private final FieldSplitter splitter;
     private long replies;
 
     /** The number of values still missing from the current reply. */
@@ -34,7 +34,7 @@ public final class ReplyFields {
         this.path = path;
         this.file = file;
         this.size = file.size();
-        this.cutter = new FieldCutter(sink);
+        this.splitter = new FieldSplitter(sink);
     }
 
     /**
@@ -44,26 +44,26 @@ public final class ReplyFields {
      * @return the number of replies, and whether the last one is complete
      * @throws CorruptionException if the file contains a malformed reply; thrown after all fields have been emitted
      */
-    public static Verdict cut(Path path, ReadFile file, FieldSink sink) throws IOException {
-        return new ReplyFields(path, file, sink).cut();
+    public static Validity split(Path path, ReadFile file, FieldSink sink) throws IOException {
+        return new ReplyFields(path, file, sink).split();
     }
 
-    private Verdict cut() throws IOException {
+    private Validity split() throws IOException {
         boolean whole = true;
-        while (whole && cutter.position() < size) {
+        while (whole && splitter.position() < size) {
             if (missing == 0) {
                 missing = 1;
                 replies++;
-                cutter.part("reply " + replies);
+                splitter.part("reply " + replies);
             }
-            whole = cutValue();
+            whole = splitValue();
         }
         if (whole && missing == 0) {
-            return Verdict.sound(replies(replies));
+            return Validity.intact(replies(replies));
         }
-        cutter.field(size - cutter.position(), "incomplete", FieldType.TEXT);
-        return new Verdict(
-                Verdict.Kind.NONE,
+        splitter.field(size - splitter.position(), "incomplete", FieldType.TEXT);
+        return new Validity(
+                Validity.Kind.NONE,
                 replies(replies - 1) + ", and the beginning of another one: the rest has not arrived");
     }
 
@@ -72,8 +72,8 @@ public final class ReplyFields {
     }
 
     /** Emits one line and any payload whose length it gives. Returns {@code false} if they are incomplete. */
-    private boolean cutValue() throws IOException {
-        long begin = cutter.position();
+    private boolean splitValue() throws IOException {
+        long begin = splitter.position();
         Optional<String> arrived = line(begin);
         if (arrived.isEmpty()) {
             return false;
@@ -90,10 +90,10 @@ public final class ReplyFields {
             if (end + number + LINE_END_BYTES > size) {
                 return false;
             }
-            cutter.field(end - begin, title, FieldType.LINE);
-            cutter.field(number + LINE_END_BYTES, "value", FieldType.LINE);
+            splitter.field(end - begin, title, FieldType.LINE);
+            splitter.field(number + LINE_END_BYTES, "value", FieldType.LINE);
         } else {
-            cutter.field(end - begin, number < 0 ? "nothing" : title, FieldType.LINE);
+            splitter.field(end - begin, number < 0 ? "nothing" : title, FieldType.LINE);
             missing += Math.max(0, type == '%' || type == '|' ? 2 * number : number);
         }
         missing -= type == '|' ? 0 : 1; // an attribute precedes a value
@@ -150,8 +150,8 @@ public final class ReplyFields {
         byte[] found =
                 line.substring(0, Math.min(SHORT_LINE_BYTES, line.length())).getBytes(ISO_8859_1);
         CorruptionException damage = new CorruptionException(path, at, expected, "'" + Printable.of(found) + "'");
-        cutter.damage(damage);
-        cutter.bytesTo(size, "bytes", Verdict.none());
+        splitter.damage(damage);
+        splitter.bytesTo(size, "bytes", Validity.none());
         return damage;
     }
 }

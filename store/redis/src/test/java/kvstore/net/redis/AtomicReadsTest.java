@@ -17,8 +17,8 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.net.CrossSlotException;
-import kvstore.net.PatientService;
 import kvstore.net.RefusedException;
+import kvstore.net.RetryingService;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AtomicReadsTest {
     private final ServedRedis served = new ServedRedis();
     private final RawClient writer = served.connect();
-    private final PatientService node = new PatientService(new Node(), Duration.ofMinutes(1));
+    private final RetryingService node = new RetryingService(new Node(), Duration.ofMinutes(1));
     private final RedisServer server = RedisServer.start(node, "127.0.0.1", 0);
     private final RawClient reader = new RawClient(server.port());
 

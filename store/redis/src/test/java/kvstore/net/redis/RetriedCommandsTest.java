@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import kvstore.net.PatientService;
+import kvstore.net.RetryingService;
 import kvstore.net.ScriptedService;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure;
@@ -34,7 +34,7 @@ class RetriedCommandsTest {
     private final ScriptedService cluster = new ScriptedService(
             HelloReply.newBuilder().setClient(7).build(),
             request -> Reply.newBuilder().setFailure(failures.size() > 1 ? failures.remove() : failures.element()));
-    private final PatientService node = new PatientService(cluster, Duration.ofHours(1));
+    private final RetryingService node = new RetryingService(cluster, Duration.ofHours(1));
     private final RedisServer server = RedisServer.start(node, "127.0.0.1", 0);
     private final RawClient client = new RawClient(server.port());
 

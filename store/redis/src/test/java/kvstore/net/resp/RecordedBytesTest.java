@@ -12,7 +12,7 @@ import java.util.List;
 import kvstore.CorruptionException;
 import kvstore.fields.Field;
 import kvstore.fields.FieldSink;
-import kvstore.fields.Verdict;
+import kvstore.fields.Validity;
 import kvstore.io.AppendFile;
 import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
@@ -63,9 +63,9 @@ class RecordedBytesTest {
     void commandsAreShownWordByWord() throws IOException {
         Shown shown = new Shown(COMMANDS);
 
-        Verdict verdict = commands(COMMANDS, shown);
+        Validity validity = commands(COMMANDS, shown);
 
-        assertThat(verdict).isEqualTo(Verdict.sound("3 commands"));
+        assertThat(validity).isEqualTo(Validity.intact("3 commands"));
         assertThat(shown.lines)
                 .containsExactly(
                         "command 1: SET fruit fig",
@@ -89,9 +89,9 @@ class RecordedBytesTest {
     void aReplyIsShownWithAllThatIsInIt() throws IOException {
         Shown shown = new Shown(REPLIES);
 
-        Verdict verdict = replies(REPLIES, shown);
+        Validity validity = replies(REPLIES, shown);
 
-        assertThat(verdict).isEqualTo(Verdict.sound("6 replies"));
+        assertThat(validity).isEqualTo(Validity.intact("6 replies"));
         assertThat(shown.lines)
                 .containsExactly(
                         "reply 1",
@@ -133,9 +133,10 @@ class RecordedBytesTest {
 
     @Test
     void partialCommandIsLabeled() throws IOException {
-        Verdict verdict = commands(COMMANDS.substring(0, 30), new Shown(COMMANDS));
+        Validity validity = commands(COMMANDS.substring(0, 30), new Shown(COMMANDS));
 
-        assertThat(verdict.words()).isEqualTo("0 commands, and the beginning of another one: the rest has not arrived");
+        assertThat(validity.words())
+                .isEqualTo("0 commands, and the beginning of another one: the rest has not arrived");
     }
 
     @Test
@@ -173,15 +174,15 @@ class RecordedBytesTest {
         assertThat(shown.lines).hasSize(6).contains("command 1: " + "x".repeat(24) + "...", "command 2: PING");
     }
 
-    private Verdict commands(String bytes, FieldSink sink) throws IOException {
+    private Validity commands(String bytes, FieldSink sink) throws IOException {
         try (ReadFile file = recorded(bytes)) {
-            return CommandFields.cut(path, file, sink);
+            return CommandFields.split(path, file, sink);
         }
     }
 
-    private Verdict replies(String bytes, FieldSink sink) throws IOException {
+    private Validity replies(String bytes, FieldSink sink) throws IOException {
         try (ReadFile file = recorded(bytes)) {
-            return ReplyFields.cut(path, file, sink);
+            return ReplyFields.split(path, file, sink);
         }
     }
 

@@ -202,7 +202,7 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
         long deadline = change.getDeadlineMillis();
         return deadline == VersionedValue.NEVER
                 ? deadline
-                : Math.max(1, Math.min(deadline, ExpiringValue.MOST_MILLIS) - lagMillis());
+                : Math.max(1, Math.min(deadline, ExpiringValue.MAX_MILLIS) - lagMillis());
     }
 
     @Override

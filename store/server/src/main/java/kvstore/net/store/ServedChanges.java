@@ -141,7 +141,7 @@ public final class ServedChanges implements WatchedEntries {
 
     private void resetWatches() {
         if (recent != null) {
-            recent = new RecentChanges(++revision, RecentChanges.MOST_BYTES);
+            recent = new RecentChanges(++revision, RecentChanges.MAX_BYTES);
             wake();
         }
     }
@@ -223,7 +223,7 @@ public final class ServedChanges implements WatchedEntries {
             Cursor current = store.scan(keys.range());
             expirations.follow(keys, revision);
             if (recent == null) {
-                recent = new RecentChanges(revision, RecentChanges.MOST_BYTES);
+                recent = new RecentChanges(revision, RecentChanges.MAX_BYTES);
             }
             return current;
         } finally {

@@ -145,6 +145,6 @@ public final class WriteEvaluator<V extends VersionedValue> {
         }
         long now = target.clockMillis();
         return now
-                + Math.min(change.getTtlMillis(), ExpiringValue.MOST_MILLIS - now); // saturates instead of overflowing
+                + Math.min(change.getTtlMillis(), ExpiringValue.MAX_MILLIS - now); // saturates instead of overflowing
     }
 }

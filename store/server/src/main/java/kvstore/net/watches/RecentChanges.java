@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecentChanges {
     /** The history budget of a process; smaller if the heap is small. */
-    public static final long MOST_BYTES =
-            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+    public static final long MAX_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
 
-    private static final ChangesMemory OF_PROCESS = new ChangesMemory(MOST_BYTES);
+    private static final ChangesMemory OF_PROCESS = new ChangesMemory(MAX_BYTES);
 
     private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
@@ -45,7 +44,7 @@ public final class RecentChanges {
         this.memory = memory;
     }
 
-    /** Creates a history that shares the {@link #MOST_BYTES} budget with the other stores of this process. */
+    /** Creates a history that shares the {@link #MAX_BYTES} budget with the other stores of this process. */
     public static RecentChanges sharingMemory(long revision) {
         return new RecentChanges(revision, OF_PROCESS);
     }

@@ -21,7 +21,7 @@ import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
-import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.net.Slots;
 import kvstore.production.backup.BackupTarget;
 import kvstore.production.recovery.Recovery;
@@ -87,7 +87,7 @@ final class ClusterRecoverCommand extends Subcommand {
             throw new IllegalArgumentException("--data creates a node, and --backup writes a backup; give one of them");
         }
         if (begins) {
-            ContinuedCluster.requireNothing(context.flags().directoryPath(), options.disk());
+            RestoredNodeBuilder.requireNothing(context.flags().directoryPath(), options.disk());
         } else {
             node.requireNone();
         }
@@ -122,7 +122,7 @@ final class ClusterRecoverCommand extends Subcommand {
         }
         if (target == null) {
             Path data = context.flags().directoryPath();
-            try (ContinuedCluster next = ContinuedCluster.begin(data, node.member(), options)) {
+            try (RestoredNodeBuilder next = RestoredNodeBuilder.begin(data, node.member(), options)) {
                 recovery.restore(next);
                 context.printDone(node.finish(next, data));
             }

@@ -6,8 +6,8 @@ import kvstore.admin.cluster.PersistentOption;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cluster.members.BindAddress;
-import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.cluster.v1.Member;
 import kvstore.net.Address;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ public final class FirstNode {
     }
 
     /** Completes the node's directory, and returns a message that explains how to start the node. */
-    public String finish(ContinuedCluster cluster, Path data) throws IOException {
+    public String finish(RestoredNodeBuilder cluster, Path data) throws IOException {
         boolean hasEtcd = cluster.hasExtension();
         long entries = cluster.finish();
         return EntryCount.format(entries) + " in " + data + "; " + nextStep(data, hasEtcd);

@@ -11,7 +11,7 @@ import kvstore.io.RealDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ContinuedClusterTest {
+class RestoredNodeBuilderTest {
     private static final Disk REAL = RealDisk.instance();
     private static final Member SELF = Member.newBuilder()
             .setId("n1-000001")
@@ -38,13 +38,15 @@ class ContinuedClusterTest {
                 }
             }
 
-            assertThat(ContinuedCluster.isProtected(node, REAL)).as("%s", node).isTrue();
+            assertThat(RestoredNodeBuilder.isProtected(node, REAL))
+                    .as("%s", node)
+                    .isTrue();
         }
     }
 
     private static void build(Path node, Disk disk) throws IOException {
-        try (ContinuedCluster next =
-                ContinuedCluster.begin(node, SELF, StoreOptions.defaults().withDisk(disk))) {
+        try (RestoredNodeBuilder next =
+                RestoredNodeBuilder.begin(node, SELF, StoreOptions.defaults().withDisk(disk))) {
             next.protect();
             var _ = next.finish();
         }

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  * Splits a file into consecutive fields. Each field starts where the previous one ended, so there are no gaps or
  * overlaps.
  *
- * <p>{@link #judge} and {@link #remark} annotate an offset in advance; the annotation is attached to the field that
+ * <p>{@link #mark} and {@link #remark} annotate an offset in advance; the annotation is attached to the field that
  * later covers that offset.
  */
-public final class FieldCutter {
+public final class FieldSplitter {
     private final FieldSink sink;
-    private final NavigableMap<Long, Verdict> verdicts = new TreeMap<>();
+    private final NavigableMap<Long, Validity> validities = new TreeMap<>();
     private final NavigableMap<Long, String> remarks = new TreeMap<>();
     private long position;
     private @Nullable CorruptionException firstDamage;
 
-    public FieldCutter(FieldSink sink) {
+    public FieldSplitter(FieldSink sink) {
         this.sink = sink;
     }
 
@@ -40,9 +40,9 @@ public final class FieldCutter {
         sink.inside(line);
     }
 
-    /** Attaches a verdict to the field that will cover the offset. Of several verdicts, the worst is kept. */
-    public void judge(long offset, Verdict verdict) {
-        verdicts.merge(offset, verdict, Verdict::or);
+    /** Attaches the result of a check to the field that will cover the offset. Of several results, the worst is kept. */
+    public void mark(long offset, Validity validity) {
+        validities.merge(offset, validity, Validity::or);
     }
 
     /** Attaches a remark, unless it is empty, to the field that will cover the offset. */
@@ -54,7 +54,7 @@ public final class FieldCutter {
 
     /** Marks the exception's offset as corrupt. {@link #finish} throws the first exception recorded. */
     public void damage(CorruptionException damage) {
-        judge(damage.offset(), Verdict.damaged(damage));
+        mark(damage.offset(), Validity.damaged(damage));
         if (firstDamage == null) {
             firstDamage = damage;
         }
@@ -64,12 +64,12 @@ public final class FieldCutter {
     public void field(long length, String name, FieldType type) throws IOException {
         if (length != 0) {
             long end = position + length;
-            Verdict verdict = Verdict.none();
-            for (Verdict each = take(verdicts, end); each != null; each = take(verdicts, end)) {
-                verdict = verdict.or(each);
+            Validity validity = Validity.none();
+            for (Validity each = take(validities, end); each != null; each = take(validities, end)) {
+                validity = validity.or(each);
             }
             String remark = take(remarks, end);
-            Field field = new Field(position, length, name, type, remark == null ? "" : remark, verdict);
+            Field field = new Field(position, length, name, type, remark == null ? "" : remark, validity);
             position = end;
             sink.field(field);
         }
@@ -84,9 +84,9 @@ public final class FieldCutter {
     }
 
     /** Emits the unidentified bytes up to an offset as one field. */
-    public void bytesTo(long offset, String name, Verdict verdict) throws IOException {
+    public void bytesTo(long offset, String name, Validity validity) throws IOException {
         if (offset > position) {
-            judge(position, verdict);
+            mark(position, validity);
             field(offset - position, name, FieldType.BYTES);
         }
     }
@@ -115,12 +115,12 @@ public final class FieldCutter {
     }
 
     /** Removes and returns the first annotation before {@code end}, or {@code null} if there is none. */
-    private static <T> @Nullable T take(NavigableMap<Long, T> said, long end) {
-        Map.Entry<Long, T> first = said.isEmpty() ? null : said.firstEntry();
+    private static <T> @Nullable T take(NavigableMap<Long, T> annotations, long end) {
+        Map.Entry<Long, T> first = annotations.isEmpty() ? null : annotations.firstEntry();
         if (first == null || first.getKey() >= end) {
             return null;
         }
-        said.remove(first.getKey());
+        annotations.remove(first.getKey());
         return first.getValue();
     }
 }

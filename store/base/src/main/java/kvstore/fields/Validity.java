@@ -7,8 +7,8 @@ import kvstore.CorruptionException;
  *
  * @param words a human-readable reason or consequence
  */
-public record Verdict(Kind kind, String words) {
-    /** The kinds of verdict, from best to worst. */
+public record Validity(Kind kind, String words) {
+    /** The kinds of validity, from best to worst. */
     public enum Kind {
         /** The bytes cannot be validated on their own; a checksum elsewhere covers them. */
         NONE,
@@ -23,30 +23,30 @@ public record Verdict(Kind kind, String words) {
         DAMAGED
     }
 
-    private static final Verdict NOTHING = new Verdict(Kind.NONE, "");
+    private static final Validity NOTHING = new Validity(Kind.NONE, "");
 
-    public static Verdict none() {
+    public static Validity none() {
         return NOTHING;
     }
 
-    public static Verdict sound(String words) {
-        return new Verdict(Kind.SOUND, words);
+    public static Validity intact(String words) {
+        return new Validity(Kind.SOUND, words);
     }
 
-    public static Verdict lost(String words) {
-        return new Verdict(Kind.LOST, words);
+    public static Validity lost(String words) {
+        return new Validity(Kind.LOST, words);
     }
 
-    public static Verdict damaged(String words) {
-        return new Verdict(Kind.DAMAGED, words);
+    public static Validity damaged(String words) {
+        return new Validity(Kind.DAMAGED, words);
     }
 
-    public static Verdict damaged(CorruptionException damage) {
+    public static Validity damaged(CorruptionException damage) {
         return damaged("expected " + damage.expected() + ", found " + damage.found());
     }
 
-    /** Returns the worse of the two verdicts, or this one if they are of the same kind. */
-    public Verdict or(Verdict other) {
+    /** Returns the worse of the two validities, or this one if they are of the same kind. */
+    public Validity or(Validity other) {
         return other.kind.compareTo(kind) > 0 ? other : this;
     }
 }

@@ -5,8 +5,8 @@ import kvstore.net.v1.Figure;
 import kvstore.net.v1.Figures;
 
 /** Converts store statistics to their protocol message. */
-public final class StoreFigures {
-    private StoreFigures() {}
+public final class StatsMessage {
+    private StatsMessage() {}
 
     public static Figures of(StoreStats stats) {
         Figures.Builder metrics = Figures.newBuilder();

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Any.
  */
-public final class PatientService implements StoreService, Closeable {
+public final class RetryingService implements StoreService, Closeable {
     private static final long PAUSE_MILLIS = 50;
     private static final Failure DROPPED =
             Failures.of(Reason.UNAVAILABLE, "the client closed its connection while the cluster was unavailable");
@@ -59,15 +59,15 @@ public final class PatientService implements StoreService, Closeable {
      *
      * @param timeout how long a request is retried before the failure is returned
      */
-    public PatientService(StoreService service, Duration timeout) {
+    public RetryingService(StoreService service, Duration timeout) {
         this(service, timeout, Moment::now);
     }
 
-    PatientService(StoreService service, Duration timeout, Supplier<Moment> clock) {
+    RetryingService(StoreService service, Duration timeout, Supplier<Moment> clock) {
         this(service, timeout, clock, new Client(service), new Connection(() -> false));
     }
 
-    private PatientService(
+    private RetryingService(
             StoreService service, Duration timeout, Supplier<Moment> clock, Client client, Connection connection) {
         this.service = service;
         this.timeout = timeout;
@@ -82,7 +82,7 @@ public final class PatientService implements StoreService, Closeable {
      */
     @Override
     public StoreService as(Caller caller) {
-        return new PatientService(
+        return new RetryingService(
                 service.as(new Caller(caller.host(), caller.isNode(), caller.isUser() ? Claim.NODE : caller.claim())),
                 timeout,
                 clock,
@@ -95,7 +95,7 @@ public final class PatientService implements StoreService, Closeable {
      * the client has since written over another connection.
      */
     public StoreService untilClosed(BooleanSupplier isClosed) {
-        return new PatientService(service, timeout, clock, client, new Connection(isClosed));
+        return new RetryingService(service, timeout, clock, client, new Connection(isClosed));
     }
 
     @Override

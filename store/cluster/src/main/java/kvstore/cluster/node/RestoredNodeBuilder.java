@@ -35,7 +35,7 @@ import kvstore.io.FileLockedException;
  *
  * <p><b>Threads.</b> Not thread-safe.
  */
-public final class ContinuedCluster implements Closeable {
+public final class RestoredNodeBuilder implements Closeable {
     private static final String MARKER_PREFIX = "UNFINISHED-";
     private static final Pattern MARKER = Pattern.compile(MARKER_PREFIX + "[0-9a-f-]{36}");
 
@@ -56,7 +56,7 @@ public final class ContinuedCluster implements Closeable {
     private boolean isProtected;
     private boolean finished;
 
-    private ContinuedCluster(Path directory, NodeIdentity identity, Disk disk, RestoredData data, Closeable lock) {
+    private RestoredNodeBuilder(Path directory, NodeIdentity identity, Disk disk, RestoredData data, Closeable lock) {
         this.directory = directory;
         this.identity = identity;
         this.disk = disk;
@@ -70,7 +70,7 @@ public final class ContinuedCluster implements Closeable {
      *
      * @param self the new node, with a new id
      */
-    public static ContinuedCluster begin(Path directory, Member self, StoreOptions options) throws IOException {
+    public static RestoredNodeBuilder begin(Path directory, Member self, StoreOptions options) throws IOException {
         return begin(directory, alone(self), options);
     }
 
@@ -78,7 +78,7 @@ public final class ContinuedCluster implements Closeable {
         return new NodeIdentity(UUID.randomUUID(), UUID.randomUUID(), self, List.of(self));
     }
 
-    private static ContinuedCluster begin(Path directory, NodeIdentity identity, StoreOptions options)
+    private static RestoredNodeBuilder begin(Path directory, NodeIdentity identity, StoreOptions options)
             throws IOException {
         Disk disk = options.disk();
         requireNothing(directory, disk);
@@ -92,7 +92,7 @@ public final class ContinuedCluster implements Closeable {
             disk.forceDirectory(directory); // the marker must be durable before the data that it covers
             Path store =
                     new StateDirectories(directory.resolve(group.toString()).resolve("data"), disk).current();
-            return new ContinuedCluster(directory, identity, disk, RestoredData.in(store, options), lock);
+            return new RestoredNodeBuilder(directory, identity, disk, RestoredData.in(store, options), lock);
         } catch (IOException | RuntimeException | Error e) {
             Closing.after(e, () -> discard(directory, group.toString(), lock, disk));
             throw e;
@@ -106,7 +106,7 @@ public final class ContinuedCluster implements Closeable {
 
     /** Creates one of the initial members of such a cluster. All start from the same store. */
     public static void awaitingRestore(Path directory, NodeIdentity identity, StoreOptions options) throws IOException {
-        try (ContinuedCluster next = begin(directory, identity, options)) {
+        try (RestoredNodeBuilder next = begin(directory, identity, options)) {
             next.data.awaitRestore();
             var _ = next.finish();
         }
