@@ -3,6 +3,7 @@ package kvstore.fork;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.presentation.StandardRepresentation;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,10 @@ final class FailureText {
 
     /** The number of elements that are shown at the start of a long list. */
     private static final int KEPT_ELEMENTS = 3;
+
+    /** Omits the test tools and the disk, whose frames would take the place of the caller's. */
+    private static final Pattern OWN_CODE =
+            Pattern.compile("kvstore\\.(?!(repeat|fork|io|directory|simple\\.check)\\.)");
 
     private FailureText() {}
 
@@ -117,9 +122,7 @@ final class FailureText {
 
     private static List<String> frames(StackTraceElement[] stack) {
         return Arrays.stream(stack)
-                .filter(frame -> frame.getClassName().startsWith("kvstore.")
-                        && !frame.getClassName().startsWith("kvstore.repeat.")
-                        && !frame.getClassName().startsWith("kvstore.fork."))
+                .filter(frame -> OWN_CODE.matcher(frame.getClassName()).lookingAt())
                 .limit(FRAMES)
                 .map(frame -> "  at " + frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName()
                         + ":" + frame.getLineNumber() + ")")

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,22 @@ class FailureTextTest {
                                 "expected: Pair[key=70",
                                 "but was: Pair[key=90")
                         .hasLineCount(5));
+    }
+
+    @Test
+    void framesOfTheDiskDoNotHideTheCallersLine() {
+        Exception failure = new IllegalStateException("the file exists");
+        failure.setStackTrace(Stream.of(
+                        "io.sim.SimulatedDisk",
+                        "io.sim.SimulatedDisk",
+                        "io.ForwardingDisk",
+                        "simple.check.MeteredDisk",
+                        "own.lsm.Run")
+                .map(name -> new StackTraceElement("kvstore." + name, "create", "Run.java", 7))
+                .toArray(StackTraceElement[]::new));
+
+        assertThat(FailureText.of(failure).lines().skip(1))
+                .containsExactly("  at kvstore.own.lsm.Run.create(Run.java:7)");
     }
 
     @Test

@@ -87,16 +87,26 @@ public final class FsyncWorkload {
         try {
             Thread first = start(store, round + "/0");
             writers.add(first);
-            await(() -> suspension.get() == null || !first.isAlive(), "a lone writer must not wait for others");
+            await(() -> suspension.get() == null || !first.isAlive(), first, "a lone writer must not wait for others");
             while (writers.size() < WRITERS) {
                 Thread writer = start(store, round + "/" + writers.size());
                 writers.add(writer);
-                await(() -> writer.getState() != Thread.State.RUNNABLE, "a waiting writer must block, not spin");
+                await(
+                        () -> writer.getState() != Thread.State.RUNNABLE,
+                        writer,
+                        "a waiting writer must block, not spin");
             }
         } finally {
             resumed.complete(true);
         }
-        await(() -> writers.stream().noneMatch(Thread::isAlive), "a writer was never woken");
+        for (Thread writer : writers) {
+            await(
+                    () -> !writer.isAlive(),
+                    writer,
+                    "a writer was never woken, although the store has returned\n"
+                            + "     cause: a lost wake-up. When a group is written, wake all its writers and the next leader;"
+                            + " notify and signal wake only one thread. The writer waits here:");
+        }
     }
 
     public List<Call> calls() {
@@ -118,11 +128,15 @@ public final class FsyncWorkload {
         return writer;
     }
 
-    private static void await(BooleanSupplier condition, String otherwise) {
+    /** A failure has the stack of the writer, which shows the line where it waits or spins. */
+    private static void await(BooleanSupplier condition, Thread writer, String otherwise) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("no progress for " + TIMEOUT_SECONDS + " seconds: " + otherwise);
+                AssertionError failure =
+                        new AssertionError("no progress for " + TIMEOUT_SECONDS + " seconds: " + otherwise);
+                failure.setStackTrace(writer.getStackTrace());
+                throw failure;
             }
             LockSupport.parkNanos(100_000);
         }

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import kvstore.CorruptionException;
 import kvstore.io.AppendFile;
 import kvstore.io.Disk;
@@ -21,12 +22,14 @@ import kvstore.io.sim.OperationKind;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.Bytes;
 import kvstore.simple.KeyValue;
+import kvstore.simple.adapter.GuidedStore;
 import kvstore.simple.adapter.SimpleStore;
 import kvstore.simple.adapter.StoreCreator;
+import kvstore.simple.adapter.StoreFactory;
 import kvstore.simple.check.Trial.Violation;
 
 /**
- * Checks the contract of docs/week1/own-map.md by behaviour alone, without knowing a store's files. A check that fails
+ * Checks any simple engine against the contract of docs/week1/own-map.md, without knowing its files. A check that fails
  * shrinks its workload, and throws an {@link AssertionError} with the shortest history that it has found.
  */
 public final class StoreContract {
@@ -45,13 +48,36 @@ public final class StoreContract {
     /** Shrinking stops after this many more stores have been opened, which bounds its time. */
     private static final int MAX_SHRINKING_OPENS = 4000;
 
+    /** The length of a random workload. */
+    private static final int STEPS = 80;
+
+    /** Enough steps to fill several levels of an LSM tree. */
+    private static final int GUIDED_STEPS = 400;
+
+    /** Keys that are easy to follow in a history. */
+    private static final List<String> LETTERS = List.of("abcdefghijklmnopqrstuvwxyz".split(""));
+
     private final StoreCreator creator;
     private final long seed;
+    private final int steps;
     private int opens;
 
     public StoreContract(StoreCreator creator, long seed) {
+        this(creator, seed, STEPS);
+    }
+
+    private StoreContract(StoreCreator creator, long seed, int steps) {
         this.creator = creator;
         this.seed = seed;
+        this.steps = steps;
+    }
+
+    /** Returns the checks of a guided engine. */
+    public static StoreContract of(StoreFactory engine, long seed) {
+        return new StoreContract(
+                (disk, directory, memtableBytes) -> new GuidedStore(engine, disk, directory, memtableBytes),
+                seed,
+                GUIDED_STEPS);
     }
 
     @FunctionalInterface
@@ -69,8 +95,14 @@ public final class StoreContract {
         checkModel(keys, true);
     }
 
+    /** Begins with readable keys, so that the given ones appear only in a failure that their bytes cause. */
     private void checkModel(List<byte[]> keys, boolean reopens) throws IOException {
-        shrinking(Step.random(80, keys, reopens, new Random(seed)), script -> {
+        checkModel(Step.random(steps, LETTERS.stream().map(Fixtures::bytes).toList(), reopens, new Random(seed)));
+        checkModel(Step.random(STEPS, keys, reopens, new Random(seed)));
+    }
+
+    private void checkModel(List<Step> workload) throws IOException {
+        shrinking(workload, script -> {
             Trial trial = new Trial(this::newStore);
             trial.open();
             for (Step step : script) {
@@ -86,13 +118,39 @@ public final class StoreContract {
 
     /** Cuts the power after each disk operation, and checks what recovery finds. */
     public void checkPowerCuts() throws IOException {
-        Check<Trial> recovers = next -> {
-            next.open();
-            next.close();
-        };
-        shrinking(script(LONG_SCRIPT, 400), script -> forEachPowerCut(completed(script), 0, 2400, recovers));
+        checkPowerCuts(script(LONG_SCRIPT, 400), 2400);
         // The next stage begins with these power cuts, and its hints would misdirect if one of them failed there first.
-        shrinking(script(SHORT_SCRIPT, 200), script -> forEachPowerCut(completed(script), 0, 500, recovers));
+        checkPowerCuts(script(SHORT_SCRIPT, 200), 500);
+    }
+
+    /**
+     * Like {@link #checkPowerCuts()}, with random batches and many flushes. Each batch overwrites the same key, which
+     * exposes the replay of an old log.
+     *
+     * @param sync whether all batches are written with sync, or none
+     */
+    public void checkPowerCuts(boolean sync) throws IOException {
+        Random random = new Random(seed);
+        Supplier<String> entry = () -> (random.nextInt(4) == 0 ? " -" : " ") + LETTERS.get(1 + random.nextInt(12));
+        List<String> script = new ArrayList<>();
+        for (int batch = 1; batch <= 16; batch++) {
+            script.add("a" + entry.get() + entry.get() + (sync ? "!" : ""));
+            if (batch == 8) {
+                script.add("reopen");
+            } else if (batch % 3 == 0) {
+                script.add("flush");
+            }
+        }
+        checkPowerCuts(script(String.join(", ", script), 300), 2400);
+    }
+
+    private void checkPowerCuts(List<Step> workload, int maxStates) throws IOException {
+        shrinking(
+                workload,
+                script -> forEachPowerCut(completed(script), 0, maxStates, next -> {
+                    next.open();
+                    next.close();
+                }));
     }
 
     /** Checks that a store that has recovered from a power cut keeps later writes, through a flush too. */

@@ -212,7 +212,11 @@ final class Trial {
             read(text, () -> {
                 byte[] value = store().get(key.clone());
                 if (!Arrays.equals(value, expected)) {
-                    throw mismatch(text.get(), Step.shownValue(expected), Step.shownValue(value));
+                    throw mismatch(
+                            text.get(),
+                            Step.shownValue(expected),
+                            Step.shownValue(value),
+                            cause(value == null ? List.of() : List.of(new KeyValue(key, value))));
                 }
             });
         }
@@ -226,7 +230,10 @@ final class Trial {
             List<KeyValue> actual = scan(from, 2);
             if (!actual.equals(expected)) {
                 throw mismatch(
-                        "the start of scan(" + Step.shownKey(from) + ")", Step.shown(expected), Step.shown(actual));
+                        "the start of scan(" + Step.shownKey(from) + ")",
+                        Step.shown(expected),
+                        Step.shown(actual),
+                        cause(actual));
             }
         }
     }
@@ -253,16 +260,36 @@ final class Trial {
             return mismatch(
                     "a full scan" + (at == 0 ? "" : ", after " + at + " correct " + (at == 1 ? "entry," : "entries,")),
                     Step.shown(oldest.subList(at, oldest.size())),
-                    Step.shown(actual.subList(at, actual.size())));
+                    Step.shown(actual.subList(at, actual.size())),
+                    cause(actual));
         }
         String newest = Step.shown(states.get(states.size() - 1).values());
         String between = states.size() - visible > 2 ? "\n  or the contents after a batch between these" : "";
-        return mismatch("a full scan", Step.shown(oldest) + "\n        or: " + newest + between, Step.shown(actual));
+        return mismatch(
+                "a full scan", Step.shown(oldest) + "\n        or: " + newest + between, Step.shown(actual), "");
     }
 
-    private Violation mismatch(String read, String expected, String actual) {
+    /** Explains the first entry of a read that was right at an earlier time. Empty if there is none. */
+    private String cause(List<KeyValue> actual) {
+        for (KeyValue entry : actual) {
+            KeyValue current = states.get(visible).get(entry.key());
+            if (!entry.equals(current)
+                    && states.subList(0, visible).stream().anyMatch(state -> entry.equals(state.get(entry.key())))) {
+                return "\n     cause: " + Step.shown(entry)
+                        + (current == null
+                                ? " was deleted, and is back. A read has passed its tombstone, or the tombstone was"
+                                        + " dropped while this value remained."
+                                : " was overwritten, and is back. A read or a merge has preferred the older entry,"
+                                        + " or the newer one was lost.");
+            }
+        }
+        return "";
+    }
+
+    private Violation mismatch(String read, String expected, String actual, String cause) {
         String hidden = expected.contains(actual) ? ", with other bytes inside a key or a value" : "";
-        return violation(read + " is wrong\n  expected: " + expected + "\n   but was: " + actual + hidden, null);
+        return violation(
+                read + " is wrong\n  expected: " + expected + "\n   but was: " + actual + hidden + cause, null);
     }
 
     private void call(String text, Action action) throws IOException {

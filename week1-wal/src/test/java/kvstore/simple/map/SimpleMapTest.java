@@ -13,7 +13,7 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.Setting;
 import kvstore.repeat.TestData;
 import kvstore.simple.adapter.ManagedStore;
-import kvstore.simple.check.ModelCheck;
+import kvstore.simple.check.StoreContract;
 import org.junit.jupiter.api.Test;
 
 class SimpleMapTest {
@@ -21,7 +21,7 @@ class SimpleMapTest {
 
     @Test
     void readsMatchTheModel() throws IOException {
-        new ModelCheck(new SimpleMapFactory(), TestData.keys(), Setting.seed()).checkReads();
+        StoreContract.of(new SimpleMapFactory(), Setting.seed()).checkReopening(TestData.keys());
     }
 
     @Test

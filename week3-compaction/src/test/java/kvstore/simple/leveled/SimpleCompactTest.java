@@ -17,7 +17,7 @@ import kvstore.repeat.TestData;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
-import kvstore.simple.check.ModelCheck;
+import kvstore.simple.check.StoreContract;
 import kvstore.simple.lsm.MergeIterator;
 import kvstore.simple.lsm.SSTable;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class SimpleCompactTest {
 
     @Test
     void readsMatchTheModel() throws IOException {
-        new ModelCheck(new SimpleLeveledFactory(), TestData.keys(), Setting.seed()).checkReads();
+        StoreContract.of(new SimpleLeveledFactory(), Setting.seed()).checkReopening(TestData.keys());
     }
 
     private static List<KeyValue> entriesOf100Bytes(int first, int count) {

@@ -1,22 +1,20 @@
 package kvstore.simple.leveled;
 
 import java.io.IOException;
-import kvstore.Durability;
 import kvstore.repeat.Setting;
-import kvstore.repeat.TestData;
-import kvstore.simple.check.ModelCheck;
+import kvstore.simple.check.StoreContract;
 import org.junit.jupiter.api.Test;
 
 class SimpleLeveledCrashTest {
-    private final ModelCheck check = new ModelCheck(new SimpleLeveledFactory(), TestData.keys(), Setting.seed());
+    private final StoreContract check = StoreContract.of(new SimpleLeveledFactory(), Setting.seed());
 
     @Test
     void powerCutLosesNoAcknowledgedWrite() throws IOException {
-        check.checkPowerCuts(Durability.SYNC);
+        check.checkPowerCuts(true);
     }
 
     @Test
     void powerCutWithoutFsyncLeavesAPrefixOfTheWrites() throws IOException {
-        check.checkPowerCuts(Durability.OS);
+        check.checkPowerCuts(false);
     }
 }

@@ -15,7 +15,7 @@ import kvstore.repeat.TestData;
 import kvstore.simple.Bytes;
 import kvstore.simple.KeyValue;
 import kvstore.simple.adapter.ManagedStore;
-import kvstore.simple.check.ModelCheck;
+import kvstore.simple.check.StoreContract;
 import kvstore.simple.check.WriteWorkload;
 import kvstore.watch.StorePicture.TablePart;
 import org.junit.jupiter.api.Test;
@@ -29,19 +29,19 @@ class WriteBudgetTest {
     private static final int MAX_SEARCHED_TABLES = 10;
 
     private final SimulatedDisk disk = new SimulatedDisk();
-    private final ModelCheck check = new ModelCheck(new SimpleLeveledFactory(), TestData.keys(), Setting.seed());
+    private final StoreContract check = StoreContract.of(new SimpleLeveledFactory(), Setting.seed());
 
     /** The last write of each key, which may be a tombstone. */
     private final NavigableMap<byte[], KeyValue> model = new TreeMap<>(Bytes::compare);
 
     @Test
     void readsMatchTheModel() throws IOException {
-        check.checkReads();
+        check.checkReopening(TestData.keys());
     }
 
     @Test
     void powerCutLosesNoAcknowledgedWrite() throws IOException {
-        check.checkPowerCuts(Durability.SYNC);
+        check.checkPowerCuts(true);
     }
 
     @Test
