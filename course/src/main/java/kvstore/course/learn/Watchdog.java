@@ -3,6 +3,7 @@ package kvstore.course.learn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -144,16 +146,41 @@ public final class Watchdog {
 
     /** The thread that called {@code exit} is blocked while the shutdown hooks run, so its stack shows the caller. */
     private void reportExit() {
-        Thread.getAllStackTraces().forEach((thread, stack) -> {
-            List<StackTraceElement> callers = Stream.of(stack)
-                    .dropWhile(frame -> !frame.getClassName().equals(Runtime.class.getName())
-                            || !frame.getMethodName().equals("exit"))
-                    .dropWhile(frame -> frame.getClassName().startsWith("java.lang."))
-                    .toList();
-            if (!callers.isEmpty() && isStudents.test(callers.get(0))) {
-                terminate(thread.getName(), "called System.exit", callers);
-            }
-        });
+        Thread.getAllStackTraces().forEach((thread, stack) -> reportExit(thread.getName(), List.of(stack)));
+        if (hasLog) { // only servers use virtual threads, so other commands are spared the thread dump
+            virtualThreads().forEach(thread -> reportExit(thread.name(), thread.frames()));
+        }
+    }
+
+    private void reportExit(String thread, List<StackTraceElement> stack) {
+        List<StackTraceElement> callers = stack.stream()
+                .dropWhile(frame -> !frame.getClassName().equals(Runtime.class.getName())
+                        || !frame.getMethodName().equals("exit"))
+                .dropWhile(frame -> frame.getClassName().startsWith("java.lang."))
+                .toList();
+        if (!callers.isEmpty() && isStudents.test(callers.get(0))) {
+            terminate(thread, "called System.exit", callers);
+        }
+    }
+
+    /** Returns the virtual thread that a platform thread is running, if any. Its CPU time counts for that carrier. */
+    private Optional<VirtualThreadStack> mountedOn(ThreadInfo thread) {
+        if (Stream.of(thread.getStackTrace())
+                .noneMatch(frame -> frame.getClassName().equals("java.lang.VirtualThread"))) {
+            return Optional.empty();
+        }
+        return virtualThreads().stream()
+                .filter(virtual -> virtual.carrier().equals(OptionalLong.of(thread.getThreadId())))
+                .findFirst();
+    }
+
+    private List<VirtualThreadStack> virtualThreads() {
+        try {
+            return VirtualThreadStack.all();
+        } catch (IOException e) {
+            err.println("cannot read the stacks of virtual threads: " + e);
+            return List.of();
+        }
     }
 
     private void watch() {
@@ -182,14 +209,15 @@ public final class Watchdog {
         if (thread == null) {
             return since;
         }
-        List<StackTraceElement> stack = List.of(thread.getStackTrace());
+        Optional<VirtualThreadStack> mounted = mountedOn(thread);
+        List<StackTraceElement> stack = mounted.map(VirtualThreadStack::frames).orElse(List.of(thread.getStackTrace()));
         Optional<StackTraceElement> call = stack.stream().filter(isStudents).reduce((inner, outer) -> outer);
         if (call.isEmpty() || !isSameMethod(call.get(), since.call().orElse(call.get()))) {
             return now;
         }
         if (computed > TimeUnit.SECONDS.toNanos(loopSeconds)) {
             terminate(
-                    thread.getThreadName(),
+                    mounted.map(VirtualThreadStack::name).orElse(thread.getThreadName()),
                     "computed for " + loopSeconds + " s without I/O, probably in an endless loop",
                     stack);
         }

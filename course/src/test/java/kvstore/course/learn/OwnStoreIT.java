@@ -225,6 +225,7 @@ class OwnStoreIT {
     @CsvSource({
         "{}, endless loop",
         "System.out.println(key);, endless loop",
+        "System.exit(0);, called System.exit",
         "all.add(new byte[1 << 20]);, OutOfMemoryError"
     })
     void endlessLoopEndsItsProcessAndIsLocated(String body, String reason) throws Exception {

@@ -3,6 +3,7 @@ package kvstore.simple.operations;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
@@ -35,10 +36,15 @@ public record PasswordHash(int iterations, byte[] salt, byte[] hash) {
 
     /** Computes the hash. Equal arguments give equal results. */
     public static byte[] derive(String password, byte[] salt, int iterations) {
+        PBEKeySpec spec = new PBEKeySpec(password.toCharArray(), salt, iterations, HASH_BITS);
+        // On a platform thread: a connection's virtual thread is not preempted, so logins would delay all other
+        // clients.
+        return CompletableFuture.supplyAsync(() -> derive(spec)).join();
+    }
+
+    private static byte[] derive(PBEKeySpec spec) {
         try {
-            return SecretKeyFactory.getInstance(ALGORITHM)
-                    .generateSecret(new PBEKeySpec(password.toCharArray(), salt, iterations, HASH_BITS))
-                    .getEncoded();
+            return SecretKeyFactory.getInstance(ALGORITHM).generateSecret(spec).getEncoded();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK cannot hash passwords: algorithm=" + ALGORITHM, e);
         }

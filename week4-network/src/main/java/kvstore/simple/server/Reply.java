@@ -19,7 +19,7 @@ public sealed interface Reply {
     /** Returns this reply as the expected type. Throws if it has another type, in particular if it is a failure. */
     default <T extends Reply> T as(Class<T> type) throws IOException {
         if (!type.isInstance(this)) {
-            throw new IOException(this instanceof Failure failure ? failure.message() : "unexpected reply: " + this);
+            throw new IOException(this instanceof Failure(String message) ? message : "unexpected reply: " + this);
         }
         return type.cast(this);
     }

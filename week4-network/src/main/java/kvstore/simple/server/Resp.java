@@ -41,18 +41,16 @@ public final class Resp {
     /** Writes a reply, without flushing. */
     public static void writeReply(OutputStream out, Reply reply) throws IOException {
         // exercise week4/simple-encode
-        if (reply instanceof Reply.Status status) {
-            writeLine(out, "+" + status.text());
-        } else if (reply instanceof Reply.Failure failure) {
-            writeLine(out, "-" + failure.message());
-        } else if (reply instanceof Reply.Int number) {
-            writeLine(out, ":" + number.value());
-        } else if (reply instanceof Reply.Bulk bulk) {
-            writeBulk(out, bulk.value());
-        } else if (reply instanceof Reply.Array array) {
-            writeLine(out, "*" + array.items().size());
-            for (byte[] item : array.items()) {
-                writeBulk(out, item);
+        switch (reply) {
+            case Reply.Status(String text) -> writeLine(out, "+" + text);
+            case Reply.Failure(String message) -> writeLine(out, "-" + message);
+            case Reply.Int(long value) -> writeLine(out, ":" + value);
+            case Reply.Bulk(byte[] value) -> writeBulk(out, value);
+            case Reply.Array(List<byte[]> items) -> {
+                writeLine(out, "*" + items.size());
+                for (byte[] item : items) {
+                    writeBulk(out, item);
+                }
             }
         }
         // exercise ends

@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import kvstore.io.Closing;
 
-/** A RESP server with one thread per connection. It has no authentication, so it listens on loopback only. */
+/** A RESP server with a virtual thread per connection. It has no authentication, so it listens on loopback only. */
 public final class Server implements Closeable {
     public static final int MAX_PORT = 65_535;
 
+    /** A virtual thread is cheap, but the command that it reads may take 1 MiB. */
     static final int MAX_CONNECTIONS = 100;
 
     private static final System.Logger LOG = System.getLogger(Server.class.getName());
@@ -36,7 +37,8 @@ public final class Server implements Closeable {
     /** Starts a server, which keeps the JVM alive until it is closed. Port 0 selects a free port. */
     public static Server start(int port, Handler handler) throws IOException {
         Server server = new Server(new ServerSocket(port, MAX_CONNECTIONS, InetAddress.getLoopbackAddress()), handler);
-        new Thread(server::listen, "accept-" + server.port()).start();
+        // A platform thread, because virtual threads do not keep the JVM alive.
+        Thread.ofPlatform().name("accept-" + server.port()).start(server::listen);
         return server;
     }
 
@@ -57,12 +59,12 @@ public final class Server implements Closeable {
         }
     }
 
-    /** Starts a thread for each connection. Ends with an exception when the listener is closed. */
+    /** Starts a virtual thread for each connection. Ends with an exception when the listener is closed. */
     private void acceptAll() throws IOException {
         // exercise week4/simple-server
         while (true) {
             Socket socket = listener.accept();
-            new Thread(() -> admit(socket), "connection-" + socket.getPort()).start();
+            Thread.ofVirtual().name("connection-" + socket.getPort()).start(() -> admit(socket));
         }
         // exercise ends
     }

@@ -1,5 +1,5 @@
 /**
- * A Redis server and client on blocking sockets, with one thread per connection. Start with {@code Handler}.
+ * A Redis server and client on blocking sockets, with a virtual thread per connection. Start with {@code Handler}.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

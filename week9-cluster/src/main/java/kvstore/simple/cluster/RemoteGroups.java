@@ -33,8 +33,8 @@ public final class RemoteGroups implements Groups {
         return command -> {
             try {
                 Reply reply = shard.handle(command);
-                return reply instanceof Reply.Failure failure
-                        ? new Reply.Failure(SHARD_ERROR + failure.message())
+                return reply instanceof Reply.Failure(String message)
+                        ? new Reply.Failure(SHARD_ERROR + message)
                         : reply;
             } catch (IllegalArgumentException e) {
                 return new Reply.Failure(SHARD_ERROR + "ERR " + e.getMessage());
@@ -58,12 +58,12 @@ public final class RemoteGroups implements Groups {
 
     /** Extracts the shard's reply from a node's reply, or throws the node's own error. */
     static Reply replyOfShard(Reply reply) throws IOException {
-        if (!(reply instanceof Reply.Failure failure)) {
+        if (!(reply instanceof Reply.Failure(String message))) {
             return reply;
         }
-        if (!failure.message().startsWith(SHARD_ERROR)) {
-            throw new IOException(failure.message());
+        if (!message.startsWith(SHARD_ERROR)) {
+            throw new IOException(message);
         }
-        return new Reply.Failure(failure.message().substring(SHARD_ERROR.length()));
+        return new Reply.Failure(message.substring(SHARD_ERROR.length()));
     }
 }
