@@ -1,5 +1,6 @@
 package kvstore.simple;
 
+import static kvstore.simple.check.Fixtures.drain;
 import static kvstore.simple.check.Fixtures.put;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,6 @@ class EntryIteratorTest {
     void iteratorThatNeverAdvancesIsStoppedAndExplained() {
         EntryIterator stuck = () -> put("a", "1");
 
-        assertThatThrownBy(stuck::toList).hasMessageContainingAll("does not advance", "a=1");
+        assertThatThrownBy(() -> drain(stuck)).hasMessageContainingAll("does not advance", "a=1");
     }
 }

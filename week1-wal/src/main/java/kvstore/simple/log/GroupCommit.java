@@ -19,52 +19,64 @@ public final class GroupCommit {
      */
     public static BatchWriter around(BatchWriter store) {
         // exercise week1/fsync-budget
-        class Group {
-            final List<List<KeyValue>> batches = new ArrayList<>();
+        return new GroupWriter(store);
+    }
 
-            // Completes when the leader has finished, with its exception if it failed.
-            final CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
+    /** The batches that share one fsync. */
+    private static final class Group {
+        final List<List<KeyValue>> batches = new ArrayList<>();
+
+        /** Completes when the leader has finished, with its exception if it failed. */
+        final CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
+    }
+
+    /** The first thread that joins a group is its leader, and writes all its batches. The others wait for the outcome. */
+    private static final class GroupWriter implements BatchWriter {
+        private final BatchWriter store;
+
+        /** Held during the disk write. The next group stays open while its leader waits for this lock. */
+        private final Object turn = new Object();
+
+        /** Guarded by this writer's lock. */
+        private Group open = new Group();
+
+        GroupWriter(BatchWriter store) {
+            this.store = store;
         }
-        return new BatchWriter() {
-            // Held during the disk write. The next group stays open while its leader waits for this lock.
-            private final Object turn = new Object();
 
-            private Group open = new Group();
-
-            @Override
-            public void write(List<KeyValue> batch) throws IOException {
-                Group group;
-                boolean isLeader;
-                synchronized (this) {
-                    group = open;
-                    isLeader = group.batches.isEmpty();
-                    group.batches.add(batch);
-                }
-                if (isLeader) {
-                    lead(group);
-                    return;
-                }
-                Throwable failure = group.outcome.join().orElse(null);
-                if (failure != null) {
-                    throw new IOException("the write failed together with others: " + failure.getMessage(), failure);
-                }
+        @Override
+        public void write(List<KeyValue> batch) throws IOException {
+            Group group;
+            boolean isLeader;
+            synchronized (this) {
+                group = open;
+                isLeader = group.batches.isEmpty();
+                group.batches.add(batch);
             }
+            if (isLeader) {
+                lead(group);
+                return;
+            }
+            Throwable failure = group.outcome.join().orElse(null);
+            if (failure != null) {
+                throw new IOException("the write failed together with others: " + failure.getMessage(), failure);
+            }
+        }
 
-            private void lead(Group group) throws IOException {
-                try {
-                    synchronized (turn) {
-                        synchronized (this) {
-                            open = new Group();
-                        }
-                        store.write(group.batches.stream().flatMap(List::stream).toList());
+        private void lead(Group group) throws IOException {
+            try {
+                synchronized (turn) {
+                    synchronized (this) {
+                        open = new Group();
                     }
-                    group.outcome.complete(Optional.empty());
-                } catch (IOException | RuntimeException | Error e) {
-                    group.outcome.complete(Optional.of(e));
-                    throw e;
+                    store.write(group.batches.stream().flatMap(List::stream).toList());
                 }
+                group.outcome.complete(Optional.empty());
+            } catch (IOException | RuntimeException | Error e) {
+                group.outcome.complete(Optional.of(e));
+                throw e;
             }
-        };
+        }
         // exercise ends
     }
 }

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -12,11 +14,14 @@ import java.util.TreeMap;
 import kvstore.directory.DataDirectory;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.Bytes;
+import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
 
 /** Entries and files for tests on a simulated disk. */
 public final class Fixtures {
     public static final Path DATA = Path.of("/data");
+
+    private static final int MAX_REPEATS = 100;
 
     private Fixtures() {}
 
@@ -41,6 +46,24 @@ public final class Fixtures {
             entries.putIfAbsent(deleted, new KeyValue(deleted, null));
         });
         return List.copyOf(entries.values());
+    }
+
+    /** Like {@link EntryIterator#toList}, but fails if one key is returned over and over, which would fill the heap. */
+    public static List<KeyValue> drain(EntryIterator iterator) throws IOException {
+        List<KeyValue> entries = new ArrayList<>();
+        int repeats = 0;
+        for (KeyValue entry = iterator.next(); entry != null; entry = iterator.next()) {
+            boolean isRepeat = !entries.isEmpty()
+                    && Arrays.equals(entry.key(), entries.getLast().key());
+            repeats = isRepeat ? repeats + 1 : 0;
+            if (repeats == MAX_REPEATS) {
+                throw new AssertionError(
+                        "the iterator does not advance; next() must move past the entry that it returns,"
+                                + " and return null at the end: repeated=" + entry);
+            }
+            entries.add(entry);
+        }
+        return entries;
     }
 
     /** Opens and locks {@link #DATA}. */

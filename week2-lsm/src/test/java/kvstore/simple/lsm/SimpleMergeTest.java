@@ -1,6 +1,7 @@
 package kvstore.simple.lsm;
 
 import static kvstore.simple.check.Fixtures.bytes;
+import static kvstore.simple.check.Fixtures.drain;
 import static kvstore.simple.check.Fixtures.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +36,7 @@ class SimpleMergeTest {
         }
 
         MergeIterator merged = new MergeIterator(sources);
-        assertThat(merged.toList()).containsExactlyElementsOf(model.values());
+        assertThat(drain(merged)).containsExactlyElementsOf(model.values());
         assertThat(merged.next()).as("after the end").isNull();
     }
 
@@ -46,7 +47,7 @@ class SimpleMergeTest {
         List<KeyValue> older = List.of(new KeyValue(newer.get(7).key(), bytes("hidden")), put("live", ""));
 
         MergeIterator merged = new MergeIterator(List.of(EntryIterator.of(newer), EntryIterator.of(older)));
-        assertThat(merged.withoutTombstones().toList()).containsExactly(put("live", ""));
+        assertThat(drain(merged.withoutTombstones())).containsExactly(put("live", ""));
     }
 
     @Test
@@ -55,6 +56,6 @@ class SimpleMergeTest {
 
         assertThat(new MergeIterator(List.of(source)).withoutTombstones().next())
                 .isEqualTo(put("a", ""));
-        assertThat(source.toList()).as("entries not read yet").isNotEmpty();
+        assertThat(drain(source)).as("entries not read yet").isNotEmpty();
     }
 }

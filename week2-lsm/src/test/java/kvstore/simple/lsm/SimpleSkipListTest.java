@@ -1,5 +1,6 @@
 package kvstore.simple.lsm;
 
+import static kvstore.simple.check.Fixtures.drain;
 import static kvstore.simple.check.Fixtures.put;
 import static kvstore.simple.check.Fixtures.tombstone;
 import static kvstore.simple.check.Fixtures.withTombstones;
@@ -31,7 +32,7 @@ class SimpleSkipListTest {
             assertThat(memtable.get(entry.key()))
                     .as("before the put of %s", entry)
                     .isNull();
-            assertThat(memtable.scan(entry.key()).toList())
+            assertThat(drain(memtable.scan(entry.key())))
                     .isEqualTo(List.copyOf(model.tailMap(entry.key()).values()));
             memtable.put(entry);
             model.put(entry.key(), entry);
@@ -44,7 +45,7 @@ class SimpleSkipListTest {
     void putReplacesTheEntryOfItsKey() throws IOException {
         List.of(put("a", "1"), tombstone("b"), tombstone("a"), put("b", "2")).forEach(memtable::put);
 
-        assertThat(memtable.scan(Bytes.EMPTY).toList()).containsExactly(tombstone("a"), put("b", "2"));
+        assertThat(drain(memtable.scan(Bytes.EMPTY))).containsExactly(tombstone("a"), put("b", "2"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package kvstore.simple.lsm;
 
 import static kvstore.simple.check.Fixtures.bytes;
 import static kvstore.simple.check.Fixtures.directory;
+import static kvstore.simple.check.Fixtures.drain;
 import static kvstore.simple.check.Fixtures.put;
 import static kvstore.simple.check.Fixtures.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +44,7 @@ class SimpleStackTest {
         assertThat(scans).hasSize(13);
         assertThat(SSTable.numbersIn(directory)).hasSize(13).startsWith(0L).endsWith(12L);
         for (int age = 0; age <= 12; age++) {
-            assertThat(scans.get(age).toList()).containsExactly(put("k", String.valueOf(12 - age)));
+            assertThat(drain(scans.get(age))).containsExactly(put("k", String.valueOf(12 - age)));
         }
     }
 

@@ -3,6 +3,7 @@ package kvstore.simple.lsm;
 import static kvstore.simple.check.Fixtures.DATA;
 import static kvstore.simple.check.Fixtures.bytes;
 import static kvstore.simple.check.Fixtures.directory;
+import static kvstore.simple.check.Fixtures.drain;
 import static kvstore.simple.check.Fixtures.flipped;
 import static kvstore.simple.check.Fixtures.put;
 import static kvstore.simple.check.Fixtures.tombstone;
@@ -36,7 +37,7 @@ class SimpleTableReadTest {
         for (int i = 0; i < entries.size(); i++) {
             byte[] key = entries.get(i).key();
             assertThat(table.get(key)).isEqualTo(entries.get(i));
-            assertThat(table.scan(key).toList()).isEqualTo(entries.subList(i, entries.size()));
+            assertThat(drain(table.scan(key))).isEqualTo(entries.subList(i, entries.size()));
         }
     }
 
@@ -47,9 +48,9 @@ class SimpleTableReadTest {
         for (String absent : List.of("a", "c", "e")) {
             assertThat(table.get(bytes(absent))).isNull();
         }
-        assertThat(table.scan(Bytes.EMPTY).toList()).hasSize(2);
-        assertThat(table.scan(bytes("c")).toList()).containsExactly(put("d", "2"));
-        assertThat(table.scan(bytes("e")).toList()).isEmpty();
+        assertThat(drain(table.scan(Bytes.EMPTY))).hasSize(2);
+        assertThat(drain(table.scan(bytes("c")))).containsExactly(put("d", "2"));
+        assertThat(drain(table.scan(bytes("e")))).isEmpty();
     }
 
     @Test

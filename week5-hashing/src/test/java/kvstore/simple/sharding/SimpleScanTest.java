@@ -1,6 +1,7 @@
 package kvstore.simple.sharding;
 
 import static kvstore.simple.check.Fixtures.bytes;
+import static kvstore.simple.check.Fixtures.drain;
 import static kvstore.simple.check.Fixtures.put;
 import static kvstore.simple.sharding.TestShards.A;
 import static kvstore.simple.sharding.TestShards.B;
@@ -28,7 +29,7 @@ class SimpleScanTest {
                 shards.runOn(A, "SET", key, "of " + key);
                 stored.add(put(key, "of " + key));
             }
-            assertThat(new RemoteScan(server, Bytes.EMPTY).toList()).containsExactlyElementsOf(stored);
+            assertThat(drain(new RemoteScan(server, Bytes.EMPTY))).containsExactlyElementsOf(stored);
         }
     }
 
