@@ -43,22 +43,27 @@ record ModelStore(Map<String, Value> entries) {
             String key = operation.key();
             Value value = next.getOrDefault(key, ABSENT);
             boolean mayExpire = accessed.add(key) && value.hasTtl(); // nothing expires within a snapshot
-            if (operation instanceof Put put) {
-                next.put(key, new Value(List.of(put.value()), put.hasTtl(), NEVER));
-            } else if (operation instanceof Delete) {
-                next.remove(key);
-            } else if (operation instanceof Append append) {
-                if (mayExpire) {
+            switch (operation) {
+                case Put(_, long written, boolean hasTtl) -> next.put(key, new Value(List.of(written), hasTtl, NEVER));
+                case Delete _ -> next.remove(key);
+                case Append _ when mayExpire ->
                     throw new IllegalArgumentException("read a key with a TTL before appending to it: " + transaction);
+                case Append(_, long appended) -> {
+                    List<Long> list = new ArrayList<>(value.list());
+                    list.add(appended);
+                    next.put(key, new Value(list, false, NEVER));
                 }
-                List<Long> list = new ArrayList<>(value.list());
-                list.add(append.value());
-                next.put(key, new Value(list, false, NEVER));
-            } else if (mayExpire && ((Read) operation).values().isEmpty()) {
-                next.remove(key);
-                expired.add(key);
-            } else if (!((Read) operation).values().equals(value.list()) || transaction.start() > value.expiredBy()) {
-                return Optional.empty();
+                case Read(_, List<Long> values) when mayExpire && values.isEmpty() -> {
+                    next.remove(key);
+                    expired.add(key);
+                }
+                case Read(_, List<Long> values) -> {
+                    if (!values.equals(value.list()) || transaction.start() > value.expiredBy()) {
+                        return Optional.empty();
+                    }
+                }
+                // Not sealed, because other checkers report their own operations.
+                default -> throw new IllegalArgumentException("not an operation on a list: operation=" + operation);
             }
         }
         if (!transaction.writes()) {

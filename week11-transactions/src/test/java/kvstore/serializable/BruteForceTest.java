@@ -172,14 +172,18 @@ class BruteForceTest {
     /** Returns false for a read that does not match the state. */
     private static boolean apply(Operation operation, Map<String, List<Long>> state) {
         List<Long> list = new ArrayList<>(state.getOrDefault(operation.key(), List.of()));
-        if (operation instanceof Append append) {
-            list.add(append.value());
-            state.put(append.key(), list);
-        } else if (operation instanceof Put put) {
-            state.put(put.key(), List.of(put.value()));
-        } else if (operation instanceof Delete) {
-            state.remove(operation.key());
+        switch (operation) {
+            case Append(String key, long value) -> {
+                list.add(value);
+                state.put(key, list);
+            }
+            case Put(String key, long value, _) -> state.put(key, List.of(value));
+            case Delete(String key) -> state.remove(key);
+            case Read(_, List<Long> values) -> {
+                return list.equals(values);
+            }
+            default -> throw new AssertionError(operation);
         }
-        return !(operation instanceof Read read) || list.equals(read.values());
+        return true;
     }
 }

@@ -49,14 +49,13 @@ final class Leader {
 
     /** Handles ticks, client requests and membership changes. */
     void handle(Event event) {
-        if (event instanceof Event.Tick) {
-            tickOrStepDown();
-        } else if (event instanceof Event.Write write) {
-            append(write.command(), null);
-        } else if (event instanceof Event.Read read) {
-            read(read.request());
-        } else if (event instanceof Event.Change change) {
-            change(change.voters());
+        switch (event) {
+            case Event.Tick() -> tickOrStepDown();
+            case Event.Write(Command command) -> append(command, null);
+            case Event.Read(Request request) -> read(request);
+            case Event.Change(List<String> voters) -> change(voters);
+            case Event.Received _, Event.Compact _ ->
+                throw new IllegalArgumentException("RaftNode handles: event=" + event);
         }
     }
 

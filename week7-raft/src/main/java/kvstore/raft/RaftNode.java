@@ -31,18 +31,14 @@ public final class RaftNode {
 
     /** The node's only input. The caller must perform all returned effects, in order, before the next call. */
     public List<Effect> step(Event event) {
-        if (event instanceof Event.Received received) {
-            screen(received.message());
-        } else if (event instanceof Event.Compact compact) {
-            compact(compact);
-        } else if (leader != null) {
-            leader.handle(event);
-        } else if (event instanceof Event.Tick) {
-            elections.tick();
-        } else if (event instanceof Event.Write write) {
-            state.then(new Answer(write.command().request(), Result.NOT_LEADER));
-        } else if (event instanceof Event.Read read) {
-            state.then(new Answer(read.request(), Result.NOT_LEADER));
+        switch (event) {
+            case Event.Received(Message message) -> screen(message);
+            case Event.Compact compact -> compact(compact);
+            case Event _ when leader != null -> leader.handle(event);
+            case Event.Tick() -> elections.tick();
+            case Event.Write(Command command) -> state.then(new Answer(command.request(), Result.NOT_LEADER));
+            case Event.Read(Request request) -> state.then(new Answer(request, Result.NOT_LEADER));
+            case Event.Change _ -> {} // the operator retries at the leader
         }
         if (leader == null && state.role == Role.LEADER) {
             leader = new Leader(state);
@@ -103,20 +99,21 @@ public final class RaftNode {
     }
 
     private void handle(Message message) {
-        if (message instanceof Vote vote) {
-            elections.vote(vote);
-        } else if (message instanceof Voted voted) {
-            elections.voted(voted);
-        } else if (message instanceof Append append) {
-            follow(append.from());
-            elections.restartTimer();
-            follower.append(append);
-        } else if (message instanceof Install install) {
-            follow(install.from());
-            elections.restartTimer();
-            follower.install(install);
-        } else if (message instanceof Appended appended && leader != null) {
-            leader.appended(appended);
+        switch (message) {
+            case Vote vote -> elections.vote(vote);
+            case Voted voted -> elections.voted(voted);
+            case Append append -> {
+                follow(append.from());
+                elections.restartTimer();
+                follower.append(append);
+            }
+            case Install install -> {
+                follow(install.from());
+                elections.restartTimer();
+                follower.install(install);
+            }
+            case Appended appended when leader != null -> leader.appended(appended);
+            case Appended _ -> {} // this node has stepped down since its request
         }
     }
 

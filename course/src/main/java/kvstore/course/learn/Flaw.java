@@ -25,7 +25,17 @@ final class Flaw {
 
     /** Returns the lines of a region as the student receives them. */
     static List<String> plantIn(Solution reference) {
-        return reference.lines().stream()
+        return plantIn(reference.lines());
+    }
+
+    /** Returns whether a student's region is still the broken program of a reference, which may be an older one. */
+    static boolean isUntouched(Part reference, Part own) {
+        return reference.body().stream().anyMatch(LINE.asMatchPredicate())
+                && Layout.ignore(own.body()).equals(Layout.ignore(plantIn(reference.body())));
+    }
+
+    private static List<String> plantIn(List<String> reference) {
+        return reference.stream()
                 .<String>mapMulti((line, lines) -> {
                     Matcher flaw = LINE.matcher(line);
                     if (!flaw.matches()) {

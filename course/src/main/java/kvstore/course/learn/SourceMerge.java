@@ -76,11 +76,12 @@ final class SourceMerge {
             Part part = pair.getKey();
             Part mine = pair.getValue();
             Part successor = successors.get(part);
+            boolean isUnstarted = isStub(mine) || Flaw.isUntouched(part, mine);
             // A solution without a successor stays an edit, so its removal is a conflict.
-            if (isStub(mine) || (successor != null && !mine.hasBodyOf(part))) {
+            if (isUnstarted || (successor != null && !mine.hasBodyOf(part))) {
                 baseBodies.put(part, mine.body());
                 if (successor != null) {
-                    newerBodies.put(successor, isStub(mine) ? stub(successor, inNewer) : mine.body());
+                    newerBodies.put(successor, isUnstarted ? stub(successor, inNewer) : mine.body());
                 }
             }
         }

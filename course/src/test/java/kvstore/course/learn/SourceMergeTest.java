@@ -1,8 +1,11 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class SourceMergeTest {
@@ -40,6 +43,21 @@ class SourceMergeTest {
     @Test
     void insertedReferenceSolutionFollowsOurs() throws IOException {
         assertThat(merge(BASE, SOLVED)).isEqualTo(SOLVED);
+    }
+
+    @Test
+    void brokenProgramFollowsOursUntilTheStudentEditsIt() throws IOException {
+        Exercises week7 = Exercises.of(Week.WEEK7, StarterHarness.root());
+        String name = week7.files(week7.named("debug-node")).getFirst();
+        String newer = new String(week7.text(name, Set.of()), UTF_8);
+        String broken = new String(week7.text(name, Set.of("debug-node")), UTF_8);
+        UnaryOperator<String> older = source -> source.replace("onTick", "tick");
+        String edited = older.apply(broken).replace("ticksLeft--;", "ticksLeft -= 1;");
+        SourceMerge update = new SourceMerge(week7);
+
+        assertThat(update.of(name, older.apply(newer), older.apply(broken), newer))
+                .isEqualTo(broken);
+        assertThat(update.of(name, older.apply(newer), edited, newer)).isEqualTo(edited);
     }
 
     @Test

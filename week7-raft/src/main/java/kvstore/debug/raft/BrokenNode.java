@@ -64,20 +64,24 @@ public final class BrokenNode implements Node {
     @Override
     public List<Effect> step(Event event) {
         effects.clear();
-        if (event instanceof Event.Received received) {
-            onMessage(received.message());
-        } else if (event instanceof Event.Write write && role == Role.LEADER) {
-            propose(write.command());
-        } else if (event instanceof Event.Write write) {
-            effects.add(new Effect.Answer(write.command().request(), Effect.Result.NOT_LEADER));
-        } else if (event instanceof Event.Tick && --ticksLeft <= 0) {
-            if (role == Role.LEADER) {
-                broadcast();
-            } else {
-                becomeCandidate();
-            }
+        switch (event) {
+            case Event.Received(Message message) -> onMessage(message);
+            case Event.Write(Command command) when role == Role.LEADER -> propose(command);
+            case Event.Write(Command command) ->
+                effects.add(new Effect.Answer(command.request(), Effect.Result.NOT_LEADER));
+            case Event.Tick() -> onTick();
+            case Event.Read _, Event.Change _, Event.Compact _ -> {} // the subjects of week 8
         }
         return List.copyOf(effects);
+    }
+
+    private void onTick() {
+        ticksLeft--;
+        if (ticksLeft <= 0 && role == Role.LEADER) {
+            broadcast();
+        } else if (ticksLeft <= 0) {
+            becomeCandidate();
+        }
     }
 
     private void onMessage(Message message) {
@@ -86,14 +90,12 @@ public final class BrokenNode implements Node {
             persist(message.term(), null, List.of());
         }
         boolean isCurrent = message.term() == currentTerm;
-        if (message instanceof Message.Vote request) {
-            onRequestVote(request, isCurrent);
-        } else if (message instanceof Message.Append request) {
-            onAppendEntries(request, isCurrent);
-        } else if (isCurrent && role == Role.CANDIDATE && message instanceof Message.Voted vote && vote.granted()) {
-            onVote(vote.from());
-        } else if (isCurrent && role == Role.LEADER && message instanceof Message.Appended response) {
-            onAppendEntriesResponse(response);
+        switch (message) {
+            case Message.Vote request -> onRequestVote(request, isCurrent);
+            case Message.Append request -> onAppendEntries(request, isCurrent);
+            case Message.Voted vote when isCurrent && role == Role.CANDIDATE && vote.granted() -> onVote(vote.from());
+            case Message.Appended response when isCurrent && role == Role.LEADER -> onAppendEntriesResponse(response);
+            case Message.Voted _, Message.Appended _, Message.Install _ -> {}
         }
     }
 

@@ -31,16 +31,19 @@ final class ObservedNode {
     List<Effect> step(Event event) {
         List<Effect> effects = List.copyOf(node.step(event));
         for (Effect effect : effects) {
-            if (effect instanceof Save save) {
-                requireConsecutive(save);
-                log = log.after(save);
-                term = save.term();
-                vote = save.vote();
-            } else if (effect instanceof Effect.Apply apply) {
-                require("applies entry", apply.entry().index(), applied + 1, applied + 1);
-                applied++;
-            } else if (effect instanceof Effect.Restore restore) {
-                applied = restore.snapshot().index();
+            switch (effect) {
+                case Save save -> {
+                    requireConsecutive(save);
+                    log = log.after(save);
+                    term = save.term();
+                    vote = save.vote();
+                }
+                case Effect.Apply(Entry entry) -> {
+                    applied++;
+                    require("applies entry", entry.index(), applied, applied);
+                }
+                case Effect.Restore(var snapshot) -> applied = snapshot.index();
+                case Effect.Send _, Effect.Answer _, Effect.Because _ -> {}
             }
         }
         return effects;

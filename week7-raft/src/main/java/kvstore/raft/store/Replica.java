@@ -94,16 +94,13 @@ public final class Replica {
 
     /** Performs one effect. */
     public void carryOut(Effect effect) throws IOException {
-        if (effect instanceof Effect.Save save) {
-            storage.save(save);
-        } else if (effect instanceof Effect.Send send) {
-            outside.send(send.to(), send.message());
-        } else if (effect instanceof Effect.Apply apply) {
-            machine.apply(apply.entry());
-        } else if (effect instanceof Effect.Restore restore) {
-            machine.restore(restore.snapshot().state());
-        } else if (effect instanceof Answer answer) {
-            outside.answer(answer);
+        switch (effect) {
+            case Effect.Save save -> storage.save(save);
+            case Effect.Send(String to, Message message) -> outside.send(to, message);
+            case Effect.Apply(var entry) -> machine.apply(entry);
+            case Effect.Restore(var snapshot) -> machine.restore(snapshot.state());
+            case Answer answer -> outside.answer(answer);
+            case Effect.Because _ -> {} // only the simulator reads it
         }
     }
 }

@@ -56,10 +56,10 @@ final class ContractChecker {
 
     void received(Event event) {
         outdated = null;
-        if (event instanceof Event.Write write) {
-            isAppended.put(key(write.command().request()), false);
-        } else if (event instanceof Event.Received received) {
-            Message message = received.message();
+        if (event instanceof Event.Write(var command)) {
+            isAppended.put(key(command.request()), false);
+        }
+        if (event instanceof Event.Received(Message message)) {
             outdated = message.term() < savedTerm ? message : null;
             if (message instanceof Message.Append || message instanceof Message.Install) {
                 leaders.put(message.term(), message.from());
@@ -68,19 +68,18 @@ final class ContractChecker {
     }
 
     void done(Effect effect) {
-        if (effect instanceof Save save) {
-            saved(save);
-        } else if (effect instanceof Effect.Send send) {
-            sent(send.to(), send.message());
-        } else if (effect instanceof Effect.Apply apply) {
-            applied = apply.entry().index();
-            if (applied > committed.size()) {
-                committed.add(key(apply.entry()));
+        switch (effect) {
+            case Save save -> saved(save);
+            case Effect.Send(String to, Message message) -> sent(to, message);
+            case Effect.Apply(var entry) -> {
+                applied = entry.index();
+                if (applied > committed.size()) {
+                    committed.add(key(entry));
+                }
             }
-        } else if (effect instanceof Effect.Restore restore) {
-            applied = restore.snapshot().index();
-        } else if (effect instanceof Answer answer) {
-            answered(answer);
+            case Effect.Restore(var snapshot) -> applied = snapshot.index();
+            case Answer answer -> answered(answer);
+            case Effect.Because _ -> {}
         }
     }
 
@@ -120,22 +119,23 @@ final class ContractChecker {
     private void sent(String to, Message message) {
         require(host.name().equals(message.from()), "sends a message with from = " + message.from());
         require(!to.equals(host.name()) && setup.nodes().contains(to), "sends a message to " + to);
-        if (message instanceof Message.Vote vote && !vote.pre()) {
-            require(isSaved(vote.term(), host.name()), "requests votes before it has saved its term and its own vote");
-        } else if (message instanceof Message.Voted voted && voted.granted() && !voted.pre()) {
-            require(!(outdated instanceof Message.Vote), "grants a RequestVote of an older term");
-            require(isSaved(voted.term(), to), "grants " + to + " a vote that it has not saved");
-        } else if (message instanceof Message.Append append) {
-            int count = append.entries().size();
-            require(
-                    count <= setup.entries(),
-                    "sends " + count + " entries, but entriesInMessage is " + setup.entries());
-        } else if (message instanceof Message.Appended response && response.accepted()) {
-            require(!(outdated instanceof Message.Append), "accepts an AppendEntries of an older term");
-            require(savedTerm >= response.term(), "accepts a request of term " + response.term() + " before saving it");
-            require(
-                    response.index() <= host.disk().lastIndex(),
-                    "acknowledges entry " + response.index() + ", which it has not saved");
+        switch (message) {
+            case Message.Vote vote when !vote.pre() ->
+                require(isSaved(vote.term(), host.name()), "requests votes before it has saved its term and its own vote");
+            case Message.Voted voted when voted.granted() && !voted.pre() -> {
+                require(!(outdated instanceof Message.Vote), "grants a RequestVote of an older term");
+                require(isSaved(voted.term(), to), "grants " + to + " a vote that it has not saved");
+            }
+            case Message.Append append -> {
+                int count = append.entries().size();
+                require(count <= setup.entries(), "sends " + count + " entries, but entriesInMessage is " + setup.entries());
+            }
+            case Message.Appended(_, long term, _, boolean accepted, long index) when accepted -> {
+                require(!(outdated instanceof Message.Append), "accepts an AppendEntries of an older term");
+                require(savedTerm >= term, "accepts a request of term " + term + " before saving it");
+                require(index <= host.disk().lastIndex(), "acknowledges entry " + index + ", which it has not saved");
+            }
+            default -> {} // promises nothing, or has a type that a student has added
         }
     }
 

@@ -49,7 +49,7 @@ final class LivenessCheck {
         }
         String up = world.hosts().stream().filter(Host::isUp).map(Host::name).collect(Collectors.joining(", "));
         world.fail(
-                Check.LIVE,
+                Check.LIVENESS,
                 "no write succeeds in " + TIMEOUTS + " election timeouts or " + MAX_MESSAGES
                         + " messages, although these run: " + up);
     }

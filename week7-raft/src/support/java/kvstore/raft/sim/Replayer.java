@@ -66,7 +66,9 @@ final class Replayer {
      */
     static Played withCalmExpanded(Played played) {
         List<Step> steps = new ArrayList<>(played.taken().steps());
-        if (played.failure().filter(failure -> failure.check() != Check.LIVE).isEmpty()
+        if (played.failure()
+                        .filter(failure -> failure.check() != Check.LIVENESS)
+                        .isEmpty()
                 || !(steps.remove(steps.size() - 1) instanceof Step.Calm)) {
             return played;
         }

@@ -29,11 +29,13 @@ public final class RunStats {
     }
 
     void countEffect(Effect effect) {
-        if (effect instanceof Effect.Restore) {
-            snapshots++;
-        } else if (effect instanceof Effect.Apply apply) {
-            Members members = apply.entry().members();
-            changes += members == null || members.isJoint() ? 0 : 1;
+        switch (effect) {
+            case Effect.Restore _ -> snapshots++;
+            case Effect.Apply(var entry) -> {
+                Members members = entry.members();
+                changes += members == null || members.isJoint() ? 0 : 1;
+            }
+            case Effect.Save _, Effect.Send _, Effect.Answer _, Effect.Because _ -> {}
         }
     }
 

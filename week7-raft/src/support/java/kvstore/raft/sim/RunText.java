@@ -228,7 +228,7 @@ public final class RunText {
             }
             case Step.Again again -> again.client() + " again at " + again.node();
             case Step.Calm calm -> calm.down().isEmpty() ? "calm" : "calm without " + String.join(" ", calm.down());
-            default -> "heal";
+            case Step.Heal() -> "heal";
         };
     }
 

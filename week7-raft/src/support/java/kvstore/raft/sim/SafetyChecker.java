@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class SafetyChecker {
     /** An entry and the term of its predecessor, which must be the same in every log. */
-    private record Known(Entry entry, long previousTerm) {}
+    private record SavedEntry(Entry entry, long previousTerm) {}
 
     /** A committed entry, the term in which it was committed, and the state hash and membership after applying it. */
     private record Committed(Entry entry, long term, long stateHash, Members members) {}
 
     /** A leader's term and last log entry after its latest step. */
-    private record Seen(long term, long lastIndex, long lastTerm) {}
+    private record LeaderPosition(long term, long lastIndex, long lastTerm) {}
 
     private final List<Host> hosts;
-    private final SortedMap<Long, String> leaders = new TreeMap<>();
-    private final SortedMap<String, Seen> leading = new TreeMap<>();
-    private final SortedMap<String, Long> applied = new TreeMap<>();
-    private final SortedMap<Long, SortedMap<Long, Known>> entries = new TreeMap<>();
+    private final SortedMap<Long, String> leaderByTerm = new TreeMap<>();
+    private final SortedMap<String, LeaderPosition> leaderPositions = new TreeMap<>();
+    private final SortedMap<String, Long> appliedIndexes = new TreeMap<>();
+    private final SortedMap<Long, SortedMap<Long, SavedEntry>> savedByIndexAndTerm = new TreeMap<>();
     private final List<Committed> committed = new ArrayList<>();
     private Members committedMembers;
     private Members quorum;
@@ -57,7 +57,7 @@ final class SafetyChecker {
     }
 
     int leaderCount() {
-        return leaders.size();
+        return leaderByTerm.size();
     }
 
     void started(Host host) {
@@ -66,18 +66,19 @@ final class SafetyChecker {
     }
 
     void stopped(Host host) {
-        leading.remove(host.name());
+        leaderPositions.remove(host.name());
         disksChanged = true;
     }
 
     void done(Host host, Effect effect) {
-        if (effect instanceof Effect.Save save) {
-            disksChanged = true;
-            saved(host, save);
-        } else if (effect instanceof Effect.Apply apply) {
-            applied(host, apply.entry());
-        } else if (effect instanceof Effect.Restore restore) {
-            restored(host, restore.snapshot());
+        switch (effect) {
+            case Effect.Save save -> {
+                disksChanged = true;
+                saved(host, save);
+            }
+            case Effect.Apply(Entry entry) -> applied(host, entry);
+            case Effect.Restore(Snapshot snapshot) -> restored(host, snapshot);
+            case Effect.Send _, Effect.Answer _, Effect.Because _ -> {}
         }
     }
 
@@ -85,15 +86,16 @@ final class SafetyChecker {
     void stepped(Host host) {
         Status status = host.status();
         if (status == null || status.role() != Role.LEADER) {
-            leading.remove(host.name());
+            leaderPositions.remove(host.name());
         } else {
             Log log = status.log();
-            Seen before = leading.put(host.name(), new Seen(status.term(), log.lastIndex(), log.lastTerm()));
+            LeaderPosition before = leaderPositions.put(
+                    host.name(), new LeaderPosition(status.term(), log.lastIndex(), log.lastTerm()));
             if (before == null || before.term() != status.term()) {
                 elected(host, status);
             } else if (log.lastIndex() < before.lastIndex() || !log.has(before.lastIndex(), before.lastTerm())) {
                 fail(
-                        Check.LA,
+                        Check.LEADER_APPEND_ONLY,
                         host.name() + " leads term " + status.term() + ", and has deleted entry " + before.lastIndex());
             }
         }
@@ -104,12 +106,12 @@ final class SafetyChecker {
     }
 
     private void elected(Host host, Status status) {
-        String other = leaders.putIfAbsent(status.term(), host.name());
+        String other = leaderByTerm.putIfAbsent(status.term(), host.name());
         if (other != null && !other.equals(host.name())) {
-            fail(Check.ES, host.name() + " leads term " + status.term() + ", and so does " + other);
+            fail(Check.ELECTION_SAFETY, host.name() + " leads term " + status.term() + ", and so does " + other);
         }
-        for (Committed one : committed) {
-            checkLeaderHas(host, status, one);
+        for (Committed commit : committed) {
+            checkLeaderHas(host, status, commit);
         }
     }
 
@@ -117,11 +119,11 @@ final class SafetyChecker {
      * Checks leader completeness. Exempts a belatedly elected leader of an earlier term, which may lack the entry but
      * cannot commit anything.
      */
-    private void checkLeaderHas(Host host, Status status, Committed one) {
-        Entry entry = one.entry();
-        if (status.term() > one.term() && !status.log().has(entry.index(), entry.term())) {
+    private void checkLeaderHas(Host host, Status status, Committed commit) {
+        Entry entry = commit.entry();
+        if (status.term() > commit.term() && !status.log().has(entry.index(), entry.term())) {
             fail(
-                    Check.LC,
+                    Check.LEADER_COMPLETENESS,
                     host.name() + " leads term " + status.term() + " without " + describe(entry)
                             + ", which is committed");
         }
@@ -136,14 +138,15 @@ final class SafetyChecker {
         }
         long previousTerm = host.disk().termAt(save.from() - 1);
         for (Entry entry : save.entries()) {
-            Known now = new Known(entry, previousTerm);
-            Known known = entries.computeIfAbsent(entry.index(), index -> new TreeMap<>())
+            SavedEntry now = new SavedEntry(entry, previousTerm);
+            SavedEntry earlier = savedByIndexAndTerm
+                    .computeIfAbsent(entry.index(), index -> new TreeMap<>())
                     .putIfAbsent(entry.term(), now);
-            if (known != null && !known.equals(now)) {
+            if (earlier != null && !earlier.equals(now)) {
                 fail(
-                        Check.LM,
+                        Check.LOG_MATCHING,
                         describe(entry) + " of term " + entry.term() + " comes after term " + previousTerm + " on "
-                                + host.name() + ", and after term " + known.previousTerm() + " elsewhere");
+                                + host.name() + ", and after term " + earlier.previousTerm() + " elsewhere");
             }
             previousTerm = entry.term();
         }
@@ -154,7 +157,7 @@ final class SafetyChecker {
         Committed last = committed.get((int) snapshot.index() - 1);
         if (snapshot.term() != last.entry().term() || !snapshot.members().equals(last.members())) {
             fail(
-                    Check.SN,
+                    Check.SNAPSHOT_INTEGRITY,
                     host.name() + " saves a snapshot of entry " + snapshot.index() + " with "
                             + describe(snapshot.term(), snapshot.members()) + " instead of "
                             + describe(last.entry().term(), last.members()));
@@ -163,11 +166,11 @@ final class SafetyChecker {
 
     private void applied(Host host, Entry entry) {
         long index = entry.index();
-        if (applied.getOrDefault(host.name(), 0L) + 1 != index || index > committed.size() + 1) {
-            fail(Check.SM, host.name() + " applies " + describe(entry) + " out of order");
+        if (appliedIndexes.getOrDefault(host.name(), 0L) + 1 != index || index > committed.size() + 1) {
+            fail(Check.STATE_MACHINE_SAFETY, host.name() + " applies " + describe(entry) + " out of order");
             return;
         }
-        applied.put(host.name(), index);
+        appliedIndexes.put(host.name(), index);
         Status status = host.status();
         Committed now = new Committed(
                 entry,
@@ -185,32 +188,34 @@ final class SafetyChecker {
         Committed first = committed.get((int) index - 1);
         if (!first.entry().equals(entry)) {
             fail(
-                    Check.SM,
+                    Check.STATE_MACHINE_SAFETY,
                     host.name() + " applies " + describe(entry) + " of term " + entry.term() + ", and others "
                             + describe(first.entry()) + " of term "
                             + first.entry().term());
         } else if (first.stateHash() != now.stateHash()) {
-            fail(Check.SM, host.name() + " has another state after " + describe(entry) + " than others");
+            fail(
+                    Check.STATE_MACHINE_SAFETY,
+                    host.name() + " has another state after " + describe(entry) + " than others");
         }
     }
 
-    private void checkLaterLeaders(Committed one) {
+    private void checkLaterLeaders(Committed commit) {
         for (Host host : hosts) {
             Status status = host.status();
             if (status != null && status.role() == Role.LEADER) {
-                checkLeaderHas(host, status, one);
+                checkLeaderHas(host, status, commit);
             }
         }
     }
 
     private void restored(Host host, Snapshot snapshot) {
-        applied.put(host.name(), snapshot.index());
+        appliedIndexes.put(host.name(), snapshot.index());
         long expected = snapshot.index() == 0
                 ? 0
                 : committed.get((int) snapshot.index() - 1).stateHash();
         if (host.state().contentsHash() != expected) {
             fail(
-                    Check.SM,
+                    Check.STATE_MACHINE_SAFETY,
                     host.name() + " has another state after the snapshot of entry " + snapshot.index()
                             + " than others after that entry");
         }
@@ -238,7 +243,7 @@ final class SafetyChecker {
                     .map(Host::name)
                     .collect(Collectors.joining(" and "));
             fail(
-                    Check.LC,
+                    Check.LEADER_COMPLETENESS,
                     describe(entry) + " is committed, and of " + String.join(", ", voters)
                             + (count == 0 ? " none" : " only " + having) + (count > 1 ? " have" : " has")
                             + " it on disk");

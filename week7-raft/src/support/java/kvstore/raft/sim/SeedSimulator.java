@@ -72,7 +72,7 @@ public final class SeedSimulator implements Simulator {
     private static FoundViolation found(Played played, long seed, String profile, int stepsBefore, boolean shrunk) {
         Failure failure = played.failure().orElseThrow();
         return new FoundViolation(
-                failure.check().name(),
+                failure.check().toString(),
                 failure.check().sentence(),
                 failure.text(),
                 seed,

@@ -93,7 +93,7 @@ final class Shrinker {
         boolean same = played.failure()
                         .filter(failure -> failure.check() == check)
                         .isPresent()
-                && (check != Check.LIVE || !hadMajority || played.world().hasMajority());
+                && (check != Check.LIVENESS || !hadMajority || played.world().hasMajority());
         if (same) {
             smallest = played;
         }
@@ -233,13 +233,12 @@ final class Shrinker {
      */
     private void simplify() {
         for (int i = 0; i < size() && !isOver(); i++) {
-            Step step = smallest.taken().steps().get(i);
-            if (step instanceof Deliver deliver && deliver.place() > 1) {
-                replace(i, new Deliver(deliver.from(), deliver.to(), 1, deliver.fate(), null));
-            } else if (step instanceof Step.Crash crash && crash.effects() > 0) {
-                replace(i, new Step.Crash(crash.node(), 0));
-            } else if (step instanceof Step.Tick tick) {
-                replace(i, new Step.Timeout(tick.node()));
+            switch (smallest.taken().steps().get(i)) {
+                case Deliver(String from, String to, int place, Fate fate, _) when place > 1 ->
+                    replace(i, new Deliver(from, to, 1, fate, null));
+                case Step.Crash(String node, int effects) when effects > 0 -> replace(i, new Step.Crash(node, 0));
+                case Step.Tick(String node, _) -> replace(i, new Step.Timeout(node));
+                default -> {} // any other step stays as it is
             }
         }
     }

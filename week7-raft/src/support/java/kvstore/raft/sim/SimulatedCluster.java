@@ -123,7 +123,7 @@ final class SimulatedCluster implements Host.Observer {
 
     /**
      * Returns whether a majority is running in the current membership of every node's disk. A joining node has no
-     * membership yet; {@link Check#SN} reports a node that loses its membership through a snapshot.
+     * membership yet; {@link Check#SNAPSHOT_INTEGRITY} reports a node that loses its membership through a snapshot.
      */
     boolean hasMajority() {
         return hosts.stream()
@@ -163,7 +163,7 @@ final class SimulatedCluster implements Host.Observer {
         try {
             done = carryOut(step);
         } catch (RuntimeException e) {
-            checks.fail(Check.RUN, e + " after: " + RunText.of(step) + origin(e));
+            checks.fail(Check.NO_EXCEPTION, e + " after: " + RunText.of(step) + origin(e));
             return true;
         }
         if (done) {
@@ -183,43 +183,47 @@ final class SimulatedCluster implements Host.Observer {
 
     /** Like {@link #step}, for a step that is a part of another one. */
     boolean carryOut(Step step) {
-        if (step instanceof Step.Tick tick) {
-            boolean up = host(tick.node()).isUp();
-            for (int i = 0; i < tick.count(); i++) {
-                event(host(tick.node()), new Event.Tick());
+        switch (step) {
+            case Step.Tick(String node, int count) -> {
+                boolean up = host(node).isUp();
+                for (int i = 0; i < count; i++) {
+                    event(host(node), new Event.Tick());
+                }
+                return up;
             }
-            return up;
-        } else if (step instanceof Step.Timeout timeout) {
-            return waitFor(host(timeout.node()));
-        } else if (step instanceof Step.Deliver deliver) {
-            return deliver(deliver);
-        } else if (step instanceof Step.Crash crash) {
-            return host(crash.node()).crashAfter(crash.effects());
-        } else if (step instanceof Step.FullDisk full) {
-            host(full.node()).disk().setFull(true);
-        } else if (step instanceof Step.Repair repair) {
-            return host(repair.node()).repair();
-        } else if (step instanceof Step.Start start) {
-            return host(start.node()).start();
-        } else if (step instanceof Step.Cut cut) {
-            network.cut(cut);
-        } else if (step instanceof Step.Heal) {
-            network.heal();
-        } else if (step instanceof Step.Compact compact) {
-            host(compact.node()).compact();
-            checks.stepped(host(compact.node()));
-        } else if (step instanceof Step.Change change) {
-            return event(host(change.node()), new Event.Change(change.voters()));
-        } else if (step instanceof Step.Call call) {
-            event(
-                    host(call.node()),
-                    clients.call(call, now)); // abandons the client's previous request even if the node is down
-        } else if (step instanceof Step.Again again) {
-            Optional<Event> repeated = clients.again(again.client(), again.node());
-            repeated.ifPresent(event -> event(host(again.node()), event));
-            return repeated.isPresent();
-        } else if (step instanceof Step.Calm calm) {
-            new LivenessCheck(this, calmSteps::add).run(calm.down());
+            case Step.Timeout(String node) -> {
+                return waitFor(host(node));
+            }
+            case Step.Deliver deliver -> {
+                return deliver(deliver);
+            }
+            case Step.Crash(String node, int effects) -> {
+                return host(node).crashAfter(effects);
+            }
+            case Step.Repair(String node) -> {
+                return host(node).repair();
+            }
+            case Step.Start(String node) -> {
+                return host(node).start();
+            }
+            case Step.Change(String node, List<String> voters) -> {
+                return event(host(node), new Event.Change(voters));
+            }
+            case Step.Again(String client, String node) -> {
+                Optional<Event> repeated = clients.again(client, node);
+                repeated.ifPresent(event -> event(host(node), event));
+                return repeated.isPresent();
+            }
+            case Step.FullDisk(String node) -> host(node).disk().setFull(true);
+            case Step.Cut cut -> network.cut(cut);
+            case Step.Heal() -> network.heal();
+            case Step.Compact(String node) -> {
+                host(node).compact();
+                checks.stepped(host(node));
+            }
+            // Abandons the client's previous request even if the node is down.
+            case Step.Call call -> event(host(call.node()), clients.call(call, now));
+            case Step.Calm(List<String> down) -> new LivenessCheck(this, calmSteps::add).run(down);
         }
         return true;
     }
@@ -274,7 +278,7 @@ final class SimulatedCluster implements Host.Observer {
 
     /** Runs the final check, that the clients' history is linearizable. */
     void checkClients() {
-        clients.violation().ifPresent(violation -> fail(Check.LIN, violation));
+        clients.violation().ifPresent(violation -> fail(Check.LINEARIZABILITY, violation));
     }
 
     void fail(Check check, String text) {
@@ -285,7 +289,8 @@ final class SimulatedCluster implements Host.Observer {
     public void started(Host host) {
         if (setup.factory() != null) {
             contracts.put(
-                    host.name(), new ContractChecker(host, setup, committedRequests, text -> fail(Check.API, text)));
+                    host.name(),
+                    new ContractChecker(host, setup, committedRequests, text -> fail(Check.NODE_CONTRACT, text)));
         }
         checks.started(host);
     }

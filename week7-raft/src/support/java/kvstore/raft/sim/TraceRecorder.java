@@ -59,26 +59,34 @@ final class TraceRecorder {
 
     private void take(Step step) {
         String text = RunText.of(step);
-        if (step instanceof Deliver deliver) {
-            int place = world.network().find(deliver);
-            if (place >= 0) {
-                Message message =
-                        world.network().inFlight(deliver.from(), deliver.to()).get(place).message;
-                Status receiver = world.host(deliver.to()).status();
-                boolean isOld = namesOldTerms && receiver != null && message.term() < receiver.term();
-                String label = label(message) + (isOld ? ", sent in t" + message.term() : "");
+        switch (step) {
+            case Deliver deliver -> takeDelivery(deliver, text);
+            case Step.Calm(List<String> nodes) -> {
                 world.step(step);
-                take(text, deliver.from(), deliver.to(), label, deliver.fate() == Step.Fate.LOST);
+                String stay = nodes.size() == 1 ? " stays down" : " stay down";
+                String down = nodes.isEmpty() ? "" : ", but " + String.join(" ", nodes) + stay;
+                take(text, "", "", "all faults end" + down, false);
             }
-        } else if (step instanceof Step.Calm calm) {
-            world.step(step);
-            String stay = calm.down().size() == 1 ? " stays down" : " stay down";
-            String down = calm.down().isEmpty() ? "" : ", but " + String.join(" ", calm.down()) + stay;
-            take(text, "", "", "all faults end" + down, false);
-        } else if (world.step(step)) {
-            String node = text.replaceFirst("^c\\d .* at (n\\d)$", "$1").replaceFirst("^(n\\d) .*$", "$1");
-            boolean one = node.length() == 2;
-            take(text, "", one ? node : "", one ? text.replaceFirst("^n\\d | at n\\d$", "") : text, false);
+            default -> { // any other step is drawn as its text
+                if (world.step(step)) {
+                    String node = text.replaceFirst("^c\\d .* at (n\\d)$", "$1").replaceFirst("^(n\\d) .*$", "$1");
+                    boolean one = node.length() == 2;
+                    take(text, "", one ? node : "", one ? text.replaceFirst("^n\\d | at n\\d$", "") : text, false);
+                }
+            }
+        }
+    }
+
+    private void takeDelivery(Deliver deliver, String text) {
+        int place = world.network().find(deliver);
+        if (place >= 0) {
+            Message message =
+                    world.network().inFlight(deliver.from(), deliver.to()).get(place).message;
+            Status receiver = world.host(deliver.to()).status();
+            boolean isOld = namesOldTerms && receiver != null && message.term() < receiver.term();
+            String label = label(message) + (isOld ? ", sent in t" + message.term() : "");
+            world.step(deliver);
+            take(text, deliver.from(), deliver.to(), label, deliver.fate() == Step.Fate.LOST);
         }
     }
 

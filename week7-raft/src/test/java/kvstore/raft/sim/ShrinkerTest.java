@@ -29,7 +29,7 @@ class ShrinkerTest {
 
         assertThat(shrinker.shrink()).isTrue();
         assertThat(shrinker.smallest().taken().steps()).singleElement().isInstanceOf(Step.Calm.class);
-        assertThat(shrinker.smallest().failure()).map(Failure::check).contains(Check.LIVE);
+        assertThat(shrinker.smallest().failure()).map(Failure::check).contains(Check.LIVENESS);
     }
 
     @Test
