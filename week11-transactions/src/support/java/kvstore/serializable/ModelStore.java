@@ -44,20 +44,23 @@ record ModelStore(Map<String, Value> entries) {
             Value value = next.getOrDefault(key, ABSENT);
             boolean mayExpire = accessed.add(key) && value.hasTtl(); // nothing expires within a snapshot
             switch (operation) {
-                case Put(_, long written, boolean hasTtl) -> next.put(key, new Value(List.of(written), hasTtl, NEVER));
+                case Put(String _, long written, boolean hasTtl) ->
+                    next.put(key, new Value(List.of(written), hasTtl, NEVER));
                 case Delete _ -> next.remove(key);
-                case Append _ when mayExpire ->
+                case Append _
+                when mayExpire ->
                     throw new IllegalArgumentException("read a key with a TTL before appending to it: " + transaction);
-                case Append(_, long appended) -> {
+                case Append(String _, long appended) -> {
                     List<Long> list = new ArrayList<>(value.list());
                     list.add(appended);
                     next.put(key, new Value(list, false, NEVER));
                 }
-                case Read(_, List<Long> values) when mayExpire && values.isEmpty() -> {
+                case Read(String _, List<Long> values)
+                when mayExpire && values.isEmpty() -> {
                     next.remove(key);
                     expired.add(key);
                 }
-                case Read(_, List<Long> values) -> {
+                case Read(String _, List<Long> values) -> {
                     if (!values.equals(value.list()) || transaction.start() > value.expiredBy()) {
                         return Optional.empty();
                     }

@@ -177,9 +177,9 @@ class BruteForceTest {
                 list.add(value);
                 state.put(key, list);
             }
-            case Put(String key, long value, _) -> state.put(key, List.of(value));
+            case Put(String key, long value, boolean _) -> state.put(key, List.of(value));
             case Delete(String key) -> state.remove(key);
-            case Read(_, List<Long> values) -> {
+            case Read(String _, List<Long> values) -> {
                 return list.equals(values);
             }
             default -> throw new AssertionError(operation);

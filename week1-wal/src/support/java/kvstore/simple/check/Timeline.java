@@ -120,23 +120,20 @@ final class Timeline {
 
     /** An open file keeps the name under which it was opened, so this names a file that has been renamed since. */
     private static String newName(List<DiskOperation> operations, int index) {
-        Path path;
-        if (operations.get(index) instanceof DiskOperation.Append append) {
-            path = append.path();
-        } else if (operations.get(index) instanceof DiskOperation.Force force) {
-            path = force.path();
-        } else {
-            return "";
-        }
+        Path path = switch (operations.get(index)) {
+            case DiskOperation.Append append -> append.path();
+            case DiskOperation.Force force -> force.path();
+            default -> null; // matches no rename
+        };
         String name = "";
         for (DiskOperation before : operations.subList(0, index)) {
-            if (before instanceof DiskOperation.Rename rename && rename.from().equals(path)) {
-                name = " (now " + rename.to().getFileName() + ")";
-            } else if ((before instanceof DiskOperation.Rename onto && onto.to().equals(path))
-                    || (before instanceof DiskOperation.Create create
-                            && create.path().equals(path))) {
-                name = "";
-            }
+            name = switch (before) {
+                case DiskOperation.Rename(Path from, Path to, long _)
+                when from.equals(path) -> " (now " + to.getFileName() + ")";
+                case DiskOperation.Rename rename when rename.to().equals(path) -> "";
+                case DiskOperation.Create create when create.path().equals(path) -> "";
+                default -> name;
+            };
         }
         return name;
     }

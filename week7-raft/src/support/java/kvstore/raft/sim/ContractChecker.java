@@ -120,17 +120,24 @@ final class ContractChecker {
         require(host.name().equals(message.from()), "sends a message with from = " + message.from());
         require(!to.equals(host.name()) && setup.nodes().contains(to), "sends a message to " + to);
         switch (message) {
-            case Message.Vote vote when !vote.pre() ->
-                require(isSaved(vote.term(), host.name()), "requests votes before it has saved its term and its own vote");
-            case Message.Voted voted when voted.granted() && !voted.pre() -> {
+            case Message.Vote vote
+            when !vote.pre() ->
+                require(
+                        isSaved(vote.term(), host.name()),
+                        "requests votes before it has saved its term and its own vote");
+            case Message.Voted voted
+            when voted.granted() && !voted.pre() -> {
                 require(!(outdated instanceof Message.Vote), "grants a RequestVote of an older term");
                 require(isSaved(voted.term(), to), "grants " + to + " a vote that it has not saved");
             }
             case Message.Append append -> {
                 int count = append.entries().size();
-                require(count <= setup.entries(), "sends " + count + " entries, but entriesInMessage is " + setup.entries());
+                require(
+                        count <= setup.entries(),
+                        "sends " + count + " entries, but entriesInMessage is " + setup.entries());
             }
-            case Message.Appended(_, long term, _, boolean accepted, long index) when accepted -> {
+            case Message.Appended(String _, long term, long _, boolean accepted, long index)
+            when accepted -> {
                 require(!(outdated instanceof Message.Append), "accepts an AppendEntries of an older term");
                 require(savedTerm >= term, "accepts a request of term " + term + " before saving it");
                 require(index <= host.disk().lastIndex(), "acknowledges entry " + index + ", which it has not saved");

@@ -234,10 +234,10 @@ final class Shrinker {
     private void simplify() {
         for (int i = 0; i < size() && !isOver(); i++) {
             switch (smallest.taken().steps().get(i)) {
-                case Deliver(String from, String to, int place, Fate fate, _) when place > 1 ->
-                    replace(i, new Deliver(from, to, 1, fate, null));
+                case Deliver(String from, String to, int place, Fate fate, var _)
+                when place > 1 -> replace(i, new Deliver(from, to, 1, fate, null));
                 case Step.Crash(String node, int effects) when effects > 0 -> replace(i, new Step.Crash(node, 0));
-                case Step.Tick(String node, _) -> replace(i, new Step.Timeout(node));
+                case Step.Tick(String node, int _) -> replace(i, new Step.Timeout(node));
                 default -> {} // any other step stays as it is
             }
         }
