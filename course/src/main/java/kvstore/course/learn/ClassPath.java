@@ -29,19 +29,21 @@ final class ClassPath {
      * @param root the repository root
      */
     static List<Path> of(Week week, Path root) throws IOException {
-        Set<Path> paths = new LinkedHashSet<>(of(week.module(), root));
-        if (week.counterpart().isPresent()) {
-            paths.addAll(of(week.counterpart().get(), root));
+        Set<Path> paths = new LinkedHashSet<>();
+        for (String module : week.bothHalves()) {
+            paths.addAll(of(module, root));
         }
         Set<String> artifacts = paths.stream()
                 .filter(path -> path.resolveSibling("").endsWith("target"))
                 .map(path -> path.getName(path.getNameCount() - 3).toString()) // MODULE/target/JAR
                 .collect(Collectors.toCollection(TreeSet::new));
         for (String artifact : artifacts) {
-            Week.otherHalfOf(artifact)
+            Week.modulesAround(artifact).stream()
                     .filter(module -> !artifacts.contains(Week.artifactOf(module)))
-                    .ifPresent(module -> paths.add(root.resolve(module).resolve(CLASSES)));
+                    .forEach(module -> paths.add(root.resolve(module).resolve(CLASSES)));
         }
+        // Its modules depend on each other. The compiler would prefer our class to the student's older source.
+        paths.removeIf(path -> week.bothHalves().stream().map(root::resolve).anyMatch(path::startsWith));
         return List.copyOf(paths);
     }
 

@@ -2,9 +2,10 @@ package kvstore.course.learn;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Optional;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Composes the given POM of a working copy from those of its {@link Origins}, as if it were in the week's module. {@link
@@ -18,7 +19,7 @@ final class CopyPom {
 
     private CopyPom() {}
 
-    /** @param withStore whether the copy can use the production code: the week's counterpart, and those of its dependencies */
+    /** @param withStore whether the copy can use the production code: the week's counterparts, and those of its dependencies */
     static String of(Origins origins, boolean withStore) throws IOException {
         Week week = origins.week();
         String pom = read(origins, week.module());
@@ -26,7 +27,7 @@ final class CopyPom {
             for (String module : origins.modules()) {
                 pom = PomMerge.union(pom, read(origins, module));
             }
-            pom = withOtherHalves(pom);
+            pom = withOtherHalves(withoutDependenciesOn(week.counterparts(), pom));
         }
         // MavenFiles adds the jar of week 7, as it did to the merge bases in copies of version 0.7.
         return week.hasNodes() || !Files.isDirectory(origins.support())
@@ -48,14 +49,24 @@ final class CopyPom {
                 .replace(MavenFiles.SIBLING + "../", MavenFiles.SIBLING);
     }
 
-    /** Adds the counterpart of each week that a POM depends on, and the week of each counterpart. */
+    /** The copy has the sources of these modules. An editor would otherwise show their solutions. */
+    private static String withoutDependenciesOn(List<String> modules, String pom) {
+        String artifacts = modules.stream().map(Week::artifactOf).collect(Collectors.joining("|"));
+        return pom.replaceAll(
+                "(?s)\\s*<dependency>\\s*<groupId>kvstore</groupId>\\s*<artifactId>(" + artifacts
+                        + ")<.*?</dependency>",
+                "");
+    }
+
+    /** Adds the counterparts of each week that a POM depends on, and the week of each counterpart. */
     private static String withOtherHalves(String pom) {
         StringBuilder added = new StringBuilder();
         for (MatchResult dependency : DEPENDENCY.matcher(pom).results().toList()) {
-            Optional<String> other = Week.otherHalfOf(dependency.group(1)).map(Week::artifactOf);
-            if (other.isPresent() && !pom.contains("<artifactId>" + other.get() + "<")) {
-                added.append("\n    <dependency>\n      <groupId>kvstore</groupId>\n      ")
-                        .append(dependency.group().replace(dependency.group(1), other.get()));
+            for (String module : Week.modulesAround(dependency.group(1))) {
+                if (!(pom + added).contains("<artifactId>" + Week.artifactOf(module) + "<")) {
+                    added.append("\n    <dependency>\n      <groupId>kvstore</groupId>\n      ")
+                            .append(dependency.group().replace(dependency.group(1), Week.artifactOf(module)));
+                }
             }
         }
         return pom.replaceFirst("\n  </dependencies>", added + "$0");

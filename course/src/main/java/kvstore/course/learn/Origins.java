@@ -29,7 +29,7 @@ record Origins(Week week, Path root) {
     enum Kind {
         /** The week's own sources and tests. */
         WEEK,
-        /** The week's counterpart in the production store, which a copy gets with {@link Week#trackOnRequest}. */
+        /** The week's counterparts in the production store, which a copy gets with {@link Week#trackOnRequest}. */
         COUNTERPART,
         /** Code that is no lesson, such as a simulator. Only copies of releases before 0.8 have it. */
         SUPPORT
@@ -58,8 +58,7 @@ record Origins(Week week, Path root) {
 
     /** The modules that a copy with all tracks combines, beginning with the week's own. */
     List<String> modules() {
-        List<String> modules = new ArrayList<>(List.of(week.module()));
-        week.counterpart().ifPresent(modules::add);
+        List<String> modules = new ArrayList<>(week.bothHalves());
         if (week == Week.WEEK4) {
             modules.add(PROTOCOL);
         }
@@ -88,6 +87,7 @@ record Origins(Week week, Path root) {
                 Exercises.sources(root.resolve(origin.directory), "").forEach(file -> names.add(prefix(origin) + file));
             }
         }
+        names.removeIf(name -> name.endsWith("/module-info.java")); // a copy combines modules, on the class path
         return List.copyOf(names);
     }
 

@@ -53,7 +53,7 @@ final class Readme {
                     "A new copy has only the " + (week.storeTrack() == Track.PROJECT ? "final project" : "main path")
                             + ". `./kv learn check " + week + " "
                             + exercises.required(week.trackOnRequest()).get(0).name()
-                            + "` adds the code of `" + week.counterpart().orElseThrow() + "`."));
+                            + "` adds the code of `" + String.join("`, `", week.counterparts()) + "`."));
             lines.addAll(List.of("", "## " + week.secondTitle().replace(',', ':'), ""));
             lines.addAll(table(exercises.tasks(week.trackOnRequest())));
         }

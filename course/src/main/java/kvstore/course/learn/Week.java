@@ -6,31 +6,35 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kvstore.cli.terminal.Suggestion;
 import org.jspecify.annotations.Nullable;
 
 /** A week of the learning path that has exercises. */
 public enum Week {
-    WEEK1("week1-wal", "store/wal", "kvstore.map.MapEngine"),
-    WEEK2("week2-lsm", "store/lsm", "kvstore.lsm.LsmEngine"),
-    WEEK3("week3-compaction", "store/leveled", "kvstore.leveled.LeveledEngine"),
-    WEEK4("week4-network", "store/net"),
+    WEEK1("week1-wal", List.of("store/wal"), "kvstore.map.MapEngine"),
+    WEEK2("week2-lsm", List.of("store/lsm"), "kvstore.lsm.LsmEngine"),
+    WEEK3("week3-compaction", List.of("store/leveled"), "kvstore.leveled.LeveledEngine"),
+    WEEK4("week4-network", "store/client", "store/server", "store/redis"),
     WEEK5("week5-hashing", "store/sharded"),
     WEEK6("week6-replication", "store/standby"),
-    WEEK7("week7-raft", null),
-    WEEK8("week7-raft", null),
+    WEEK7("week7-raft"),
+    WEEK8("week7-raft"),
     WEEK9("week9-cluster", "store/cluster"),
     WEEK10("week10-production", "store/operations"),
     WEEK11("week11-transactions", "store/view"),
     WEEK12("week12-etcd", "store/etcd");
 
     private final String module;
-    private final Optional<String> counterpart;
+
+    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
+    private final List<String> counterparts;
+
     private final Optional<String> engine;
 
-    Week(String module, @Nullable String counterpart, @Nullable String engine) {
+    Week(String module, List<String> counterparts, @Nullable String engine) {
         this.module = module;
-        this.counterpart = Optional.ofNullable(counterpart);
+        this.counterparts = counterparts;
         this.engine = Optional.ofNullable(engine);
     }
 
@@ -39,8 +43,8 @@ public enum Week {
      * check compiles and runs only the exercises' tests and their dependencies. The student's example test is in {@code
      * weekN.first-test}.
      */
-    Week(String module, @Nullable String counterpart) {
-        this(module, counterpart, null);
+    Week(String module, String... counterparts) {
+        this(module, List.of(counterparts), null);
     }
 
     /** Returns the week {@code week1} or {@code 1}, or throws an {@link IllegalArgumentException} that lists the valid names. */
@@ -67,22 +71,23 @@ public enum Week {
         return module + "/" + Checksums.POM;
     }
 
-    /** The directory of the production store's module on the same subject. It has {@link #trackOnRequest}. */
-    Optional<String> counterpart() {
-        return counterpart;
+    /** The directories of the production store's modules on the same subject. They have {@link #trackOnRequest}. */
+    List<String> counterparts() {
+        return counterparts;
     }
 
-    /** Returns the directory of the counterpart of a week's artifact, or that of the week of a counterpart's artifact. */
-    static Optional<String> otherHalfOf(String artifact) {
-        for (Week week : values()) {
-            if (week.module.equals(artifact)) {
-                return week.counterpart;
-            }
-            if (week.counterpart.map(Week::artifactOf).filter(artifact::equals).isPresent()) {
-                return Optional.of(week.module);
-            }
-        }
-        return Optional.empty();
+    /** The week's module, and then its counterparts. */
+    List<String> bothHalves() {
+        return Stream.concat(Stream.of(module), counterparts.stream()).toList();
+    }
+
+    /** Returns the {@link #bothHalves} of the week that an artifact belongs to; empty if there is none. */
+    static List<String> modulesAround(String artifact) {
+        return Arrays.stream(values())
+                .map(Week::bothHalves)
+                .filter(modules -> modules.stream().map(Week::artifactOf).anyMatch(artifact::equals))
+                .findFirst()
+                .orElse(List.of());
     }
 
     /** Returns the artifact that is built in a module's directory. */

@@ -419,7 +419,7 @@ final class WorkingCopy {
                 module().resolve("src/main/java"),
                 module().resolve("src/test/java"),
                 origins().support()));
-        week.counterpart().ifPresent(store -> sourcePath.add(root.resolve(store).resolve(Origins.GENERATED)));
+        week.counterparts().forEach(store -> sourcePath.add(root.resolve(store).resolve(Origins.GENERATED)));
         if (week.hasNodes()) {
             sourcePath.add(original().resolve("src/main/java")); // the classes that a RaftCopy leaves out
         }

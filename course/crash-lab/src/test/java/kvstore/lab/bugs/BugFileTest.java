@@ -50,9 +50,9 @@ class BugFileTest {
         TestedBug bug = (TestedBug)
                 BugFile.parse(
                         "forgetful",
-                        "what: It forgets.\ncost: Data.\npromise: P1\ntest: a.BTest#c\nseen as: but was: 2\n--- store/net/src/A.java\nx\n+++\ny\n");
+                        "what: It forgets.\ncost: Data.\npromise: P1\ntest: a.BTest#c\nseen as: but was: 2\n--- store/client/src/A.java\nx\n+++\ny\n");
 
-        assertThat(bug.places()).containsExactly("store/net");
+        assertThat(bug.places()).containsExactly("store/client");
         assertThat(bug.finder()).isEqualTo("BTest#c");
         assertThat(bug.explains("expected: 1\n but was:   2\n")).isTrue();
         assertThat(bug.explains("java.lang.NoClassDefFoundError: B")).isFalse();
