@@ -32,7 +32,7 @@ final class LeveledTables implements Tables {
     private final long tableBytes;
 
     /** All open files by table number, including those of a change that failed before its commit. */
-    private final Map<Long, SSTable> openFiles = new HashMap<>();
+    private final Map<Long, TableFile> openFiles = new HashMap<>();
 
     private Version version = new Version(List.of());
     private long nextNumber;
@@ -119,15 +119,15 @@ final class LeveledTables implements Tables {
 
     /** Durably writes a table with the next number. It is not part of the store until a commit lists it. */
     private Table createTable(int level, EntryIterator entries) throws IOException {
-        return register(nextNumber, level, SSTable.create(directory, nextNumber, entries));
+        return register(nextNumber, level, CompressedTable.create(directory, nextNumber, entries));
     }
 
     /** Opens an existing table. A missing file is reported as corruption. */
     private Table openTable(long number, int level) throws IOException {
-        return register(number, level, SSTable.open(directory, number));
+        return register(number, level, TableFile.open(directory, number));
     }
 
-    private Table register(long number, int level, SSTable file) {
+    private Table register(long number, int level, TableFile file) throws IOException {
         openFiles.put(number, file);
         nextNumber = Math.max(nextNumber, number + 1);
         return new Table(number, level, file);
@@ -135,7 +135,7 @@ final class LeveledTables implements Tables {
 
     /** Closes a table if it is open, and deletes its file. */
     private void deleteTable(long number) throws IOException {
-        SSTable file = openFiles.remove(number);
+        TableFile file = openFiles.remove(number);
         if (file != null) {
             file.close();
         }
@@ -163,14 +163,12 @@ final class LeveledTables implements Tables {
 
     @Override
     public List<TablePart> describe() {
-        return version.tables().stream()
-                .map(table -> table.file().describe(table.level()))
-                .toList();
+        return version.tables().stream().map(Table::describe).toList();
     }
 
     @Override
     public void close() throws IOException {
-        for (SSTable file : openFiles.values()) {
+        for (TableFile file : openFiles.values()) {
             file.close();
         }
     }

@@ -7,7 +7,6 @@ import kvstore.VerifyReport.FileReport;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.simple.adapter.SimpleEngine;
-import kvstore.simple.lsm.SSTable;
 
 /** The simple engine of week 3. */
 public final class SimpleLeveledEngine extends SimpleEngine {
@@ -24,7 +23,7 @@ public final class SimpleLeveledEngine extends SimpleEngine {
             return numbers.size();
         }));
         for (long number : numbers) {
-            files.add(verifyFile(directory, FileNames.table(number), "table", () -> SSTable.verify(directory, number)));
+            files.add(verifyFile(directory, FileNames.table(number), "table", () -> TableFile.verify(directory, number)));
         }
         return files;
     }

@@ -52,6 +52,11 @@ public enum FileKind {
             (disk, path, file) -> BlockTable.isPartitioned(file),
             name -> false,
             BlockTableFields::split),
+    COMPRESSED_TABLE(
+            "compressed table of week3",
+            (disk, path, file) -> CompressedTableFields.recognises(file),
+            name -> false,
+            (disk, path, file, sink) -> CompressedTableFields.split(path, file, sink)),
     STORE(
             "the name of the engine",
             (disk, path, file) -> TextFields.isStore(file),
@@ -161,7 +166,7 @@ public enum FileKind {
         splitter.damage(new CorruptionException(
                 path,
                 Math.max(0, size - Integer.BYTES),
-                "a table's magic number, the letters KVST or KVT2",
+                "a table's magic number, the letters KVST, KVT2 or KVTZ",
                 "another end"));
         splitter.bytesTo(size, "bytes", Validity.none());
         splitter.finish();

@@ -137,7 +137,7 @@ public final class InspectCommand extends Subcommand {
     private void show(Disk disk, Path path, ReadFile open, FileKind kind) throws IOException {
         Inspection inspection = new Inspection(disk, path, open, kind, context.out());
         if (form == null) {
-            describe(disk, path, kind, inspection);
+            describe(disk, path, open, kind, inspection);
         } else if (form.html) {
             require(
                     !context.environment().terminals().out(),
@@ -154,7 +154,7 @@ public final class InspectCommand extends Subcommand {
      * Prints a textual description of a log or table, and dumps other files. A table's description continues past
      * corruption, so the table is verified afterwards to set the exit status.
      */
-    private void describe(Disk disk, Path path, FileKind kind, Inspection inspection) throws IOException {
+    private void describe(Disk disk, Path path, ReadFile open, FileKind kind, Inspection inspection) throws IOException {
         try {
             Consumer<String> lines = this::print;
             switch (kind) {
@@ -167,6 +167,7 @@ public final class InspectCommand extends Subcommand {
                     BlockTableInspector.describe(disk, path, lines);
                     BlockTableVerifier.verify(disk, path);
                 }
+                case COMPRESSED_TABLE -> CompressedTableFields.describe(path, open, lines);
                 case STORE, INVENTORY, CLOCK, REPLICATION, SIMPLE_MANIFEST, LOCK, BROKEN_TABLE, COMMANDS, REPLIES ->
                     inspection.dump(extent(Long.MAX_VALUE), look());
             }

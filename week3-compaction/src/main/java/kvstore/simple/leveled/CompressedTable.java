@@ -1,0 +1,195 @@
+package kvstore.simple.leveled;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import kvstore.CorruptionException;
+import kvstore.UnsupportedFormatException;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
+import kvstore.io.Closing;
+import kvstore.io.ReadFile;
+import kvstore.simple.Bytes;
+import kvstore.simple.EntryIterator;
+import kvstore.simple.KeyValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table of compressed blocks. Its index is sparse: it has one key for each {@link Block}, so a lookup is a binary search
+ * in memory, and then a search in one block. Each of these parts is a {@link Section}, with a checksum:
+ *
+ * <pre>
+ * blocks  one or more, in key order
+ * hashes  [hash of the key u32] for each entry
+ * index   [length u32][first key], and [length u32][last key][offset u64][length u32] for each block
+ * footer  [offset of the hashes u64][offset of the index u64][version u32]; the magic number follows its checksum
+ * </pre>
+ */
+final class CompressedTable implements TableFile {
+    static final int MAGIC = 0x5A54564B; // "KVTZ"
+    static final int VERSION = 1;
+    static final int FOOTER_CONTENT_BYTES = 2 * Long.BYTES + Integer.BYTES;
+
+    private final ReadFile file;
+    private final Path path;
+    private final long fileBytes;
+    private final Section hashes;
+    private final byte[] firstKey;
+
+    /** One pointer for each block, in key order. */
+    private final List<Block.Pointer> index = new ArrayList<>();
+
+    private CompressedTable(ReadFile file, Path path) throws IOException {
+        this.file = file;
+        this.path = path;
+        this.fileBytes = file.size();
+        long footerOffset = fileBytes - Integer.BYTES - Section.CHECKSUM_BYTES - FOOTER_CONTENT_BYTES;
+        ByteBuffer footer = Bytes.wrap(new Section(footerOffset, FOOTER_CONTENT_BYTES).read(file, path));
+        long hashesOffset = footer.getLong();
+        long indexOffset = footer.getLong();
+        int version = footer.getInt();
+        if (version != VERSION) {
+            throw new UnsupportedFormatException(path, "compressed table format", version, VERSION);
+        }
+        hashes = Section.between(hashesOffset, indexOffset);
+        ByteBuffer in = Bytes.wrap(Section.between(indexOffset, footerOffset).read(file, path));
+        firstKey = Bytes.take(in, in.getInt());
+        while (in.hasRemaining()) {
+            index.add(new Block.Pointer(Bytes.take(in, in.getInt()), new Section(in.getLong(), in.getInt())));
+        }
+    }
+
+    /** Writes {@code sstable_<number>.db} atomically and durably, and opens it. */
+    static CompressedTable create(DataDirectory directory, long number, EntryIterator entries) throws IOException {
+        directory.publish(FileNames.table(number), file -> new CompressedTableWriter(file).write(entries));
+        return open(directory, number);
+    }
+
+    /** Reads the index of a file that ends with {@link #MAGIC}. */
+    static CompressedTable open(DataDirectory directory, long number) throws IOException {
+        Path path = directory.file(FileNames.table(number));
+        ReadFile file = directory.disk().openRead(path);
+        try {
+            return new CompressedTable(file, path);
+        } catch (IOException | RuntimeException | Error e) {
+            Closing.after(e, file);
+            throw e;
+        }
+    }
+
+    /** Returns the position in {@link #index} of the first block whose last key is at least {@code key}, or its size. */
+    private int blockOf(byte[] key) {
+        // exercise week3/simple-block-read
+        int low = 0;
+        int high = index.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Bytes.compare(index.get(middle).lastKey(), key) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+        // exercise ends
+    }
+
+    @Override
+    public @Nullable KeyValue get(byte[] key) throws IOException {
+        // exercise week3/simple-block-read
+        KeyValue first = scan(key).next();
+        return first != null && Arrays.equals(first.key(), key) ? first : null;
+        // exercise ends
+    }
+
+    @Override
+    public EntryIterator scan(byte[] from) {
+        // exercise week3/simple-block-read
+        return new EntryIterator() {
+            private int nextBlock = blockOf(from);
+            private EntryIterator current = EntryIterator.of(List.of());
+
+            @Override
+            public @Nullable KeyValue next() throws IOException {
+                KeyValue entry = current.next();
+                if (entry == null && nextBlock < index.size()) {
+                    List<KeyValue> block = readBlock(nextBlock);
+                    nextBlock++;
+                    block.removeIf(each -> Bytes.compare(each.key(), from) < 0);
+                    current = EntryIterator.of(block);
+                    entry = current.next();
+                }
+                return entry;
+            }
+        };
+        // exercise ends
+    }
+
+    /** Reads, verifies and decompresses the block at a position of {@link #index}. Returns a new, modifiable list. */
+    private List<KeyValue> readBlock(int position) throws IOException {
+        return Block.decode(index.get(position).section().read(file, path));
+    }
+
+    @Override
+    public List<byte[]> keyHashes() throws IOException {
+        List<byte[]> all = new ArrayList<>();
+        for (ByteBuffer in = Bytes.wrap(hashes.read(file, path)); in.hasRemaining(); ) {
+            all.add(Bytes.take(in, Integer.BYTES));
+        }
+        return all;
+    }
+
+    /** Reads the whole table, compares its keys with the index and the hashes, and returns their number. */
+    long verify() throws IOException {
+        List<byte[]> stored = keyHashes();
+        byte[] previous = Bytes.EMPTY;
+        int count = 0;
+        for (int position = 0; position < index.size(); position++) {
+            boolean matches = true;
+            for (KeyValue entry : readBlock(position)) {
+                byte[] key = entry.key();
+                matches &= count == 0 ? Arrays.equals(key, firstKey) : Bytes.compare(previous, key) < 0;
+                matches &= count < stored.size() && Arrays.equals(stored.get(count), TableFile.hashOf(key));
+                previous = key;
+                count++;
+            }
+            Block.Pointer pointer = index.get(position);
+            if (!matches || !Arrays.equals(previous, pointer.lastKey())) {
+                throw new CorruptionException(
+                        path,
+                        pointer.section().offset(),
+                        "an intact table",
+                        "a key that is out of order, or differs from the index or its hash");
+            }
+        }
+        return count;
+    }
+
+    @Override
+    public byte[] firstKey() {
+        return firstKey;
+    }
+
+    @Override
+    public byte[] lastKey() {
+        return index.getLast().lastKey();
+    }
+
+    @Override
+    public long entryCount() {
+        return hashes.length() / Integer.BYTES;
+    }
+
+    @Override
+    public long fileBytes() {
+        return fileBytes;
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}
