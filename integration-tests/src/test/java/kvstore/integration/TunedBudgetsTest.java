@@ -21,6 +21,8 @@ import kvstore.simple.check.WriteWorkload;
 import kvstore.simple.map.SimpleMapEngine;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the workloads of the budget exercises on whole engines. */
 class TunedBudgetsTest {
@@ -37,20 +39,21 @@ class TunedBudgetsTest {
         assertThat(fsyncsPerWrite(new SimpleMapEngine())).isLessThanOrEqualTo(FsyncWorkload.LIMIT);
     }
 
-    @Test
-    void tieredCompactionWritesTheBytesThatWeek3Reports() throws IOException {
+    @ParameterizedTest
+    @EnumSource(WriteWorkload.class)
+    void tieredCompactionWritesTheBytesThatWeek3Reports(WriteWorkload workload) throws IOException {
         StoreOptions options = StoreOptions.defaults()
                 .withDisk(disk)
                 .withDurability(Durability.OS)
                 .withCompaction(CompactionStrategy.TIERED)
                 .withMemtableBytes(WriteWorkload.MEMTABLE_BYTES);
         try (KeyValueStore store = StorageEngine.named("leveled").open(DATA, options)) {
-            double measured = WriteWorkload.run(disk, batch -> {
+            double measured = workload.run(disk, batch -> {
                 write(store, batch);
                 awaitBackgroundWork(store);
             });
 
-            new Budget(WriteWorkload.UNIT, WriteWorkload.LIMIT, WriteWorkload.TUNED).checkTuned(measured, 0.02);
+            new Budget(workload.unit(), workload.limit(), workload.tuned()).checkTuned(measured, 0.02);
         }
     }
 

@@ -84,11 +84,11 @@ final class FileUpdates {
                 update(name);
             } else if (oldName != null) {
                 write(name, merged(oldName, name));
-            } else if (introducesFinishedWeek(name)) {
+            } else if (introducesFinishedWeek(name) || underliesWrittenExercise(name)) {
                 write(name, newer(name));
                 note(
                         name,
-                        "is new. It has our solutions, because you have written the rest of the week. To write one: kv learn start "
+                        "is new. It has our solutions, because you have written later exercises. To write one: kv learn start "
                                 + week + " TASK");
             } else {
                 write(name, moved.insert(initial(name, newer(name)), "", newer(name)));
@@ -115,6 +115,23 @@ final class FileUpdates {
         }
         return bases.addedLater(given).containsKey(name)
                 && copy.unwritten(exercises, older).isEmpty();
+    }
+
+    /**
+     * Returns whether a new file belongs to an engine, and has an exercise that precedes a written one. As a stub, it would
+     * make that one fail.
+     */
+    private boolean underliesWrittenExercise(String name) throws IOException {
+        if (week.engine().isEmpty()
+                || !Track.MAIN.isInEngine(name)
+                || !bases.addedLater(given).containsKey(name)) {
+            return false;
+        }
+        List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
+        return exercises.required(Track.MAIN).stream()
+                .dropWhile(task -> !exercises.files(task).contains(name))
+                .filter(task -> !task.startsWithProgram())
+                .anyMatch(task -> !unwritten.contains(task.name()));
     }
 
     private void collectMovedSolutions(List<String> outdated) throws IOException {
@@ -288,7 +305,7 @@ final class FileUpdates {
     }
 
     private String own(String name) throws IOException {
-        return renamed.apply(files.unstamped(name));
+        return Renames.withTableFile(week, renamed.apply(files.unstamped(name)));
     }
 
     private String newer(String name) {

@@ -2,8 +2,9 @@ package kvstore.course.learn;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** The names of version 0.2 that have changed and that a student's code may use. */
+/** The names of earlier versions that have changed and that a student's code may use. */
 final class Renames {
     /** @param pattern a regular expression for the old name, in source code or in a path */
     private record Rename(Week week, String pattern, String replacement) {}
@@ -19,6 +20,9 @@ final class Renames {
             new Rename(Week.WEEK3, "\\bsecure\\(\\)", "makeDurable()"),
             new Rename(Week.WEEK9, "\\b(kvstore[./]cluster[./])divided\\b", "$1scatter"),
             new Rename(Week.WEEK12, "\\bKeySpace\\b", "MvccKeys"));
+
+    private static final Pattern TYPE_OF_TABLE_FILE =
+            Pattern.compile("\\bSSTable(?=::(fileBytes|firstKey|lastKey)\\b| \\w+ = [^;]*\\.file\\(\\);)");
 
     private Renames() {}
 
@@ -38,6 +42,11 @@ final class Renames {
                 }
             }
         }
+    }
+
+    /** In week 3, {@code Table.file()} was an {@code SSTable} until version 0.8. Corrects a solution that names that type. */
+    static String withTableFile(Week week, String source) {
+        return week == Week.WEEK3 ? TYPE_OF_TABLE_FILE.matcher(source).replaceAll("TableFile") : source;
     }
 
     /** Returns source code, or the path of a source file, with the current names. */

@@ -10,8 +10,11 @@ import static kvstore.simple.check.Fixtures.directory;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import kvstore.directory.DataDirectory;
 import kvstore.docs.WorkedExample;
@@ -42,6 +45,41 @@ class LeveledExamplesTest {
                 positions.add(invoke(filter, "bitOf", hash, probe));
             }
             example.hasRow(key, hash & 63, (hash >>> 32) & 63, positions, filter.mightContain(bytes(key)));
+        }
+    }
+
+    @Test
+    void onlyRepetitiveBytesShrink() throws Exception {
+        byte[] random = new byte[Block.BYTES];
+        new Random(1).nextBytes(random);
+
+        assertThat(Block.compress(Arrays.copyOf(bytes("visit,".repeat(1000)), Block.BYTES)))
+                .hasSizeLessThan(100);
+        assertThat(Block.compress(random)).hasSizeGreaterThan(4096);
+        WorkedExample.of("simple-deflate").hasRow("visit, over and over", "fewer than 100 bytes");
+    }
+
+    @Test
+    void entriesAreInTheShownBlocks() throws Exception {
+        List<KeyValue> entries = new ArrayList<>();
+        new TreeMap<>(Map.of("ant", 2000, "bee", 1500, "cat", 1000, "dog", 5000, "eel", 10, "fox", 10))
+                .forEach((key, size) -> entries.add(new KeyValue(bytes(key), new byte[size - key.length()])));
+        CompressedTable table = CompressedTable.create(directory, 0, EntryIterator.of(entries));
+
+        Map<Object, Integer> sums = new HashMap<>();
+        for (KeyValue entry : entries) {
+            Object block = invoke(table, "blockOf", entry.key());
+            int sum = sums.merge(block, entry.size(), Integer::sum);
+            WorkedExample.of("simple-block-write").hasRow(new String(entry.key(), UTF_8), entry.size(), sum, block);
+        }
+        for (String key : List.of("bee", "cat", "cow", "yak")) {
+            KeyValue first = table.scan(bytes(key)).next();
+            WorkedExample.of("simple-block-read")
+                    .hasRow(
+                            key,
+                            invoke(table, "blockOf", bytes(key)),
+                            first == null ? null : new String(first.key(), UTF_8),
+                            table.get(bytes(key)) != null);
         }
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The two table formats of the engine {@code week3}. Never regenerate the archive or the example. */
 class Week3TablesTest {
     /** The worked example of docs/formats/compressed-table.md. Another zlib may write other bytes, but must read these. */
-    private static final byte[] EXAMPLE = HexFormat.of().parseHex("@EXAMPLE@");
+    private static final byte[] EXAMPLE = HexFormat.of().parseHex("78016366606048cc2b61045286cc40222935f53f1000002a7706a401a352d2573e412169d1a98018646af603000000616e7403" + "00000062656500000000000000001b00000001a051381f000000000000002b0000000000000001000000680a10cf4b56545a");
 
     private final Path directory;
     private final Path store;

@@ -8,29 +8,51 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.BatchWriter;
 import kvstore.simple.KeyValue;
 
-/** The workload of week 3's budget: puts and deletes of random keys, with values that cannot be compressed. */
-public final class WriteWorkload {
-    public static final String UNIT = "bytes written per byte";
-    public static final double LIMIT = 7;
-
-    /** The result of the tuned store with tiered compaction. */
-    public static final double TUNED = 4.92;
+/**
+ * The workloads of week 3's budget: puts and deletes of random keys, with values that cannot be compressed. There are
+ * two sizes, because a policy that regularly rewrites the whole store is cheap as long as the store is small.
+ */
+public enum WriteWorkload {
+    SMALL(3000, "bytes written per byte", 7, 4.92),
+    LARGE(12_000, "bytes written per byte at four times the size", 9, 6.53);
 
     public static final int MEMTABLE_BYTES = 16 << 10;
 
-    private static final int WRITES = 3000;
-    private static final int KEYS = 4000;
     private static final int VALUE_BYTES = 1000;
 
-    private WriteWorkload() {}
+    private final int writes;
+    private final String unit;
+    private final double limit;
+    private final double tuned;
+
+    WriteWorkload(int writes, String unit, double limit, double tuned) {
+        this.writes = writes;
+        this.unit = unit;
+        this.limit = limit;
+        this.tuned = tuned;
+    }
+
+    public String unit() {
+        return unit;
+    }
+
+    public double limit() {
+        return limit;
+    }
+
+    /** Returns the result of the tuned store with tiered compaction. */
+    public double tuned() {
+        return tuned;
+    }
 
     /** Returns the bytes written to the disk for each byte of the keys and values. The writes are always the same. */
-    public static double run(SimulatedDisk disk, BatchWriter store) throws IOException {
+    public double run(SimulatedDisk disk, BatchWriter store) throws IOException {
         Random random = new Random(1);
+        int keys = writes * 4 / 3;
         int start = disk.operationCount();
         long bytes = 0;
-        for (int i = 0; i < WRITES; i++) {
-            byte[] key = Fixtures.bytes("key" + (KEYS + random.nextInt(KEYS)));
+        for (int i = 0; i < writes; i++) {
+            byte[] key = Fixtures.bytes("key" + (keys + random.nextInt(keys)));
             byte[] value = new byte[VALUE_BYTES];
             random.nextBytes(value);
             KeyValue entry = new KeyValue(key, random.nextInt(10) == 0 ? null : value);
@@ -39,12 +61,8 @@ public final class WriteWorkload {
         }
         long written = disk.history().operations().stream()
                 .skip(start)
-                .mapToLong(WriteWorkload::bytesOf)
+                .mapToLong(operation -> operation instanceof DiskOperation.Append append ? append.length() : 0)
                 .sum();
         return (double) written / bytes;
-    }
-
-    private static int bytesOf(DiskOperation operation) {
-        return operation instanceof DiskOperation.Append append ? append.length() : 0;
     }
 }

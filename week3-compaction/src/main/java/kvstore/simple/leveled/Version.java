@@ -59,7 +59,7 @@ final class Version {
         for (int level = 1; level < LEVELS; level++) {
             List<Table> rest = tablesFrom(level(level), key);
             if (!rest.isEmpty()) {
-                candidates.add(rest.get(0));
+                candidates.add(rest.getFirst());
             }
         }
         for (Table table : candidates) {

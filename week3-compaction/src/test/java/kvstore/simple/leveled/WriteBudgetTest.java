@@ -22,17 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 class WriteBudgetTest {
-    private static final Budget BUDGET =
-            new Budget(WriteWorkload.UNIT, WriteWorkload.LIMIT, WriteWorkload.TUNED, "tuned store (tiered)");
-
     /** The most tables that a get may have to search. Without this limit, the best policy would never compact. */
     private static final int MAX_SEARCHED_TABLES = 10;
 
-    private final SimulatedDisk disk = new SimulatedDisk();
     private final StoreContract check = StoreContract.of(new SimpleLeveledFactory(), Setting.seed());
-
-    /** The last write of each key, which may be a tombstone. */
-    private final NavigableMap<byte[], KeyValue> model = new TreeMap<>(Bytes::compare);
 
     @Test
     void readsMatchTheModel() throws IOException {
@@ -46,24 +39,38 @@ class WriteBudgetTest {
 
     @Test
     void bytesWrittenAreWithinTheBudgetAndReadsStayCheap(TestReporter reporter) throws IOException {
-        try (ManagedStore store = ManagedStore.open(
-                new SimpleLeveledFactory(), DATA, disk, WriteWorkload.MEMTABLE_BYTES, Durability.OS)) {
-            double measured = WriteWorkload.run(disk, batch -> {
-                boolean flushes = store.picture().memtables().get(0).bytes() >= WriteWorkload.MEMTABLE_BYTES;
-                store.write(batch);
-                batch.forEach(entry -> model.put(entry.key(), entry));
-                if (flushes) {
-                    checkShape(store.picture().tables());
-                }
-            });
+        for (WriteWorkload workload : WriteWorkload.values()) {
+            SimulatedDisk disk = new SimulatedDisk();
+            MergeTrace trace = new MergeTrace(disk);
+            try (ManagedStore store = ManagedStore.open(
+                    new SimpleLeveledFactory(), DATA, trace, WriteWorkload.MEMTABLE_BYTES, Durability.OS)) {
+                double measured = run(workload, disk, trace, store);
 
-            for (KeyValue latest : model.values()) {
-                assertThat(new KeyValue(latest.key(), store.get(latest.key())))
-                        .as("get after the last write")
-                        .isEqualTo(latest);
+                new Budget(workload.unit(), workload.limit(), workload.tuned(), "tuned store (tiered)")
+                        .check(reporter, measured);
+            } catch (AssertionError e) {
+                throw new AssertionError(e.getMessage() + "\n" + trace.report(), e);
             }
-            BUDGET.check(reporter, measured);
         }
+    }
+
+    /** Checks the levels after each flush, and all keys at the end. Returns the bytes written per byte. */
+    private static double run(WriteWorkload workload, SimulatedDisk disk, MergeTrace trace, ManagedStore store) throws IOException {
+        NavigableMap<byte[], KeyValue> lastWrites = new TreeMap<>(Bytes::compare);
+        double measured = workload.run(disk, batch -> {
+            int flushes = trace.flushCount();
+            store.write(batch);
+            batch.forEach(entry -> lastWrites.put(entry.key(), entry));
+            if (trace.flushCount() > flushes) {
+                checkShape(store.picture().tables());
+            }
+        });
+        for (KeyValue latest : lastWrites.values()) {
+            assertThat(new KeyValue(latest.key(), store.get(latest.key())))
+                    .as("get after the last write")
+                    .isEqualTo(latest);
+        }
+        return measured;
     }
 
     /** @param tables level by level, and from level 1 on in key order */

@@ -60,7 +60,7 @@ final class CompressedTableFields {
     static Validity split(Path path, ReadFile file, FieldSink sink) throws IOException {
         CompressedTableFields table = new CompressedTableFields(path, file, sink);
         table.split();
-        return Validity.sound(table.entries + (table.entries == 1 ? " entry" : " entries"));
+        return Validity.intact(table.entries + (table.entries == 1 ? " entry" : " entries"));
     }
 
     /** Lists the parts and the entries. Throws {@link CorruptionException} after all that could be read. */
@@ -194,13 +194,13 @@ final class CompressedTableFields {
     /** Emits the checksum of the section that begins at {@code start}, and whose contents have been emitted. */
     private void splitChecksum(long start) throws IOException {
         long at = splitter.position();
-        Validity validity = Validity.sound("ok");
+        Validity validity = Validity.intact("ok");
         try {
             contents(start, at - start);
         } catch (CorruptionException e) {
             validity = Validity.damaged(e);
         }
-        splitter.judge(at, validity);
+        splitter.mark(at, validity);
         splitter.field(CHECKSUM_BYTES, "checksum", FieldType.CHECKSUM);
     }
 
