@@ -7,6 +7,7 @@ import static kvstore.docs.WorkedExample.invoke;
 import static kvstore.simple.check.Fixtures.DATA;
 import static kvstore.simple.check.Fixtures.bytes;
 import static kvstore.simple.check.Fixtures.directory;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.ArrayList;

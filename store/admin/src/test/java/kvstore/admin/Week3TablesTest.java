@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** The two table formats of the engine {@code week3}. Never regenerate the archive or the example. */
 class Week3TablesTest {
     /** The worked example of docs/formats/compressed-table.md. Another zlib may write other bytes, but must read these. */
-    private static final byte[] EXAMPLE = HexFormat.of().parseHex("78016366606048cc2b61045286cc40222935f53f1000002a7706a401a352d2573e412169d1a98018646af603000000616e7403" + "00000062656500000000000000001b00000001a051381f000000000000002b0000000000000001000000680a10cf4b56545a");
+    private static final byte[] EXAMPLE = HexFormat.of()
+            .parseHex(
+                    "78016366606048cc2b61045286cc40222935f53f1000002a7706a401a352d2573e412169d1a98018646af603000000616e7403"
+                            + "00000062656500000000000000001b00000001a051381f000000000000002b0000000000000001000000680a10cf4b56545a");
 
     private final Path directory;
     private final Path store;
@@ -63,7 +66,9 @@ class Week3TablesTest {
             corrupt[at] ^= 4;
             Files.write(table, corrupt);
 
-            assertThat(run.kv("inspect", table.toString(), "--hex")).as("offset %d", at).isEqualTo(3);
+            assertThat(run.kv("inspect", table.toString(), "--hex"))
+                    .as("offset %d", at)
+                    .isEqualTo(3);
             assertThat(run.kv("verify")).as("offset %d", at).isEqualTo(3);
         }
     }
@@ -85,7 +90,8 @@ class Week3TablesTest {
     private List<String> tableKinds() throws IOException {
         List<String> kinds = new ArrayList<>();
         try (Stream<Path> files = Files.list(store)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".db")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".db")).toList()) {
                 assertThat(run.kv("inspect", file.toString())).isZero();
                 kinds.add(run.output().lines().findFirst().orElseThrow());
             }

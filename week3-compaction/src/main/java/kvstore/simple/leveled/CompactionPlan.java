@@ -74,6 +74,7 @@ record CompactionPlan(List<Table> inputs, int outputLevel, boolean dropsTombston
     /** Plans to merge all tables into the deepest level in use, for the command {@code COMPACT}. */
     static CompactionPlan full(Version version) {
         List<Table> all = version.tables();
-        return new CompactionPlan(all, all.isEmpty() ? 1 : Math.max(1, all.getLast().level()), true);
+        return new CompactionPlan(
+                all, all.isEmpty() ? 1 : Math.max(1, all.getLast().level()), true);
     }
 }

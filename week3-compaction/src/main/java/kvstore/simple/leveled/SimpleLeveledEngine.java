@@ -23,7 +23,8 @@ public final class SimpleLeveledEngine extends SimpleEngine {
             return numbers.size();
         }));
         for (long number : numbers) {
-            files.add(verifyFile(directory, FileNames.table(number), "table", () -> TableFile.verify(directory, number)));
+            files.add(
+                    verifyFile(directory, FileNames.table(number), "table", () -> TableFile.verify(directory, number)));
         }
         return files;
     }

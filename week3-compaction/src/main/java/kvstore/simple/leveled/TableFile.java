@@ -24,7 +24,8 @@ sealed interface TableFile extends Closeable permits CompressedTable, TableFile.
         boolean isCompressed;
         try (ReadFile file = directory.disk().openRead(path)) {
             long at = file.size() - Integer.BYTES;
-            isCompressed = at >= 0 && Bytes.wrap(Bytes.read(file, at, Integer.BYTES)).getInt() == CompressedTable.MAGIC;
+            isCompressed =
+                    at >= 0 && Bytes.wrap(Bytes.read(file, at, Integer.BYTES)).getInt() == CompressedTable.MAGIC;
         }
         return isCompressed ? CompressedTable.open(directory, number) : new Plain(SSTable.open(directory, number));
     }

@@ -75,7 +75,8 @@ final class MergeTrace extends ForwardingDisk {
             long number = Long.parseLong(line.group(1));
             Listed table = tables.get(number);
             if (table == null) {
-                table = new Listed(Integer.parseInt(line.group(2)), size(manifest.resolveSibling(FileNames.table(number))));
+                table = new Listed(
+                        Integer.parseInt(line.group(2)), size(manifest.resolveSibling(FileNames.table(number))));
                 added.add(table);
             }
             next.put(number, table);

@@ -26,7 +26,8 @@ class SimpleBlockWriteTest {
         List<KeyValue> entries = List.of(
                 sized("a", 2048), sized("b", 2048), sized("c", 4095), sized("d", 9000), sized("e", 10), sized("f", 10));
 
-        assertThat(blocksOf(entries)).containsExactly(entries.subList(0, 2), entries.subList(2, 4), entries.subList(4, 6));
+        assertThat(blocksOf(entries))
+                .containsExactly(entries.subList(0, 2), entries.subList(2, 4), entries.subList(4, 6));
     }
 
     @Test

@@ -19,8 +19,8 @@ final class TestTree {
     private final List<Table> tables = new ArrayList<>();
 
     Table add(int level, List<KeyValue> entries) throws IOException {
-        Table table =
-                new Table(tables.size(), level, CompressedTable.create(directory, tables.size(), EntryIterator.of(entries)));
+        Table table = new Table(
+                tables.size(), level, CompressedTable.create(directory, tables.size(), EntryIterator.of(entries)));
         tables.add(table);
         return table;
     }

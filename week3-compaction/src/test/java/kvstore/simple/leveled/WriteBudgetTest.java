@@ -55,7 +55,8 @@ class WriteBudgetTest {
     }
 
     /** Checks the levels after each flush, and all keys at the end. Returns the bytes written per byte. */
-    private static double run(WriteWorkload workload, SimulatedDisk disk, MergeTrace trace, ManagedStore store) throws IOException {
+    private static double run(WriteWorkload workload, SimulatedDisk disk, MergeTrace trace, ManagedStore store)
+            throws IOException {
         NavigableMap<byte[], KeyValue> lastWrites = new TreeMap<>(Bytes::compare);
         double measured = workload.run(disk, batch -> {
             int flushes = trace.flushCount();

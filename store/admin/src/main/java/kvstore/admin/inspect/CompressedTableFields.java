@@ -18,8 +18,8 @@ import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
 import kvstore.codec.Printable;
 import kvstore.fields.Field;
-import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldSink;
+import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
 import kvstore.fields.Validity;
 import kvstore.io.ReadFile;
@@ -146,8 +146,8 @@ final class CompressedTableFields {
     private void splitBlock(int number, Pointer block) throws IOException {
         ByteBuffer plain = ByteBuffer.allocate(0);
         List<String> lines = new ArrayList<>();
-        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(
-                take(contents(block.offset(), block.length()), block.length())))) {
+        try (InputStream in = new InflaterInputStream(
+                new ByteArrayInputStream(take(contents(block.offset(), block.length()), block.length())))) {
             plain = ByteBuffer.wrap(in.readAllBytes()).order(ByteOrder.LITTLE_ENDIAN);
             while (plain.hasRemaining()) {
                 lines.add(nextEntry(plain));

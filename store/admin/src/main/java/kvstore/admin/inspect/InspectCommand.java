@@ -154,7 +154,8 @@ public final class InspectCommand extends Subcommand {
      * Prints a textual description of a log or table, and dumps other files. A table's description continues past
      * corruption, so the table is verified afterwards to set the exit status.
      */
-    private void describe(Disk disk, Path path, ReadFile open, FileKind kind, Inspection inspection) throws IOException {
+    private void describe(Disk disk, Path path, ReadFile open, FileKind kind, Inspection inspection)
+            throws IOException {
         try {
             Consumer<String> lines = this::print;
             switch (kind) {
