@@ -12,7 +12,10 @@ public final class ClusterMain {
     public static void main(String[] args) throws IOException, InterruptedException {
         Invocation invocation = Invocation.of(args, "PROCESS");
         LocalProcesses processes = new LocalProcesses(invocation);
-        processes.addRouter(() -> RemoteGroups.startRouter(invocation.port()));
+        processes.addRouter(() -> {
+            RemoteGroups.startRouter(invocation.port());
+            System.out.println(LocalProcesses.ROUTER + " listens on port " + invocation.port());
+        });
         for (int group = 1; group <= Groups.COUNT; group++) {
             int firstPort = RemoteGroups.port(invocation.port(), group, 1);
             processes.addGroup("g" + group, firstPort, node -> GroupMain.runNode(node, RemoteGroups::stateMachine));
