@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SiteIT {
     private static final int PHONE = 390;
     private static final String RESULTS = "document.querySelectorAll('#found a').length";
+    private static final String CUE = "getComputedStyle(document.querySelector('.picture'), '::before').content";
 
     private Path site;
     private Browser browser;
@@ -71,7 +72,8 @@ class SiteIT {
                 "Memtable|Glossary › memtable",
                 "what is a quorum?|Glossary › quorum, majority",
                 "\"fsync\"|Glossary › fsync",
-                "how to replace a dead node|Replace a node"
+                "how to replace a dead node|Replace a node",
+                "restore a backup|disaster recovery › Restore"
             })
     void firstResultIsTheDefinitionOrTheProcedure(String query, String title) throws IOException {
         go("index.html", PHONE);
@@ -93,8 +95,58 @@ class SiteIT {
         assertThat(browser.run("return document.querySelector('.picture img').clientWidth")
                         .getAsInt())
                 .isGreaterThan(700);
+        browser.await(CUE + ".includes('Scroll sideways')");
         assertThat(browser.run("return document.documentElement.scrollWidth").getAsInt())
                 .isLessThanOrEqualTo(PHONE);
+    }
+
+    @Test
+    void cueToScrollDisappearsOnceTheDiagramFits() throws IOException {
+        go("docs/week2/04-tombstones-and-reads.html", PHONE);
+        browser.await(CUE + ".includes('Scroll sideways')");
+
+        browser.look(1280, 900, false);
+
+        browser.await(CUE + " === 'none'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"week1/01-record-layout", "week2/04-tombstones-and-reads", "week7/02-log-and-commit"})
+    void onAPhoneNoWordOfCodeInATableIsBroken(String page) throws IOException {
+        go("docs/" + page + ".html", PHONE);
+
+        assertThat(browser.run("return [...document.querySelectorAll('td code')]"
+                                + ".filter(code => /^[\\w=]+$/.test(code.textContent))"
+                                + ".filter(code => code.getClientRects().length > 1).map(code => code.textContent).join()")
+                        .getAsString())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {PHONE, 1280})
+    void searchForATermLeadsToItsRowOfTheGlossary(int width) throws IOException {
+        go("index.html", width);
+        browser.type("#search input", "tombstone");
+        browser.await(RESULTS + " > 0");
+
+        browser.type("#search input", "\uE007"); // Enter
+
+        browser.await("location.pathname.endsWith('/glossary.html') && document.readyState === 'complete'");
+        assertThat(browser.text(":target")).isEqualTo("tombstone");
+        assertThat(browser.run("return document.querySelector(':target').getBoundingClientRect().top"
+                                + " - document.querySelector('header').getBoundingClientRect().bottom")
+                        .getAsDouble())
+                .isBetween(0.0, 200.0);
+    }
+
+    @Test
+    void chapterLeadsToTheFileThatItDiscusses() throws IOException {
+        go("docs/week2/02-memtable-and-versions.html", PHONE);
+
+        browser.click("article a[href$='MemTable.java.html']");
+
+        browser.await("location.pathname.endsWith('/kvstore/simple/lsm/MemTable.java.html')");
     }
 
     @Test
@@ -109,11 +161,11 @@ class SiteIT {
 
     @Test
     void nextLeadsThroughTheChapters() throws IOException {
-        go("docs/week1/01-record-layout.html", 1280);
+        go("docs/week1/00-naive-store.html", PHONE);
 
         browser.click("a[rel=next]");
 
-        browser.await("location.pathname.endsWith('/docs/week1/02-torn-tail-and-damage.html')");
+        browser.await("location.pathname.endsWith('/docs/week1/bytes.html')");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import kvstore.base.Html;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.FencedCodeBlock;
-import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
@@ -74,9 +73,8 @@ final class BodyRenderer {
     private final class Attributes implements AttributeProvider {
         @Override
         public void setAttributes(Node node, String tagName, Map<String, String> attributes) {
-            if (node instanceof Heading heading) {
-                attributes.put("id", page.idOf(heading));
-            } else if (node instanceof Link link) {
+            page.idOf(node).ifPresent(id -> attributes.put("id", id));
+            if (node instanceof Link link) {
                 attributes.put("href", rewritten(link.getDestination()));
                 if (ABSOLUTE.matcher(link.getDestination()).matches()) {
                     attributes.put("class", "away");

@@ -35,7 +35,7 @@ final class MarkdownPage {
 
     private final String path;
     private final Node document;
-    private final IdentityHashMap<Heading, String> ids = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, String> ids = new IdentityHashMap<>();
     private final List<Section> sections = new ArrayList<>();
     private final List<Section> definitions = new ArrayList<>();
     private final List<String> links = new ArrayList<>();
@@ -74,9 +74,9 @@ final class MarkdownPage {
                 .orElse(path);
     }
 
-    /** Returns the anchor of a heading on this page. */
-    String idOf(Heading heading) {
-        return String.valueOf(ids.get(heading));
+    /** Returns the anchor of a heading, or of the table cell that has the term of a definition. */
+    Optional<String> idOf(Node node) {
+        return Optional.ofNullable(ids.get(node));
     }
 
     /** The sections in order. Any text before the first heading forms a section of level 0. */
@@ -84,7 +84,7 @@ final class MarkdownPage {
         return List.copyOf(sections);
     }
 
-    /** The table rows that begin with a bold term. Each has the term as its title, and the anchor of its section. */
+    /** The table rows that begin with a bold term. Each has the term as its title, and an anchor of its own. */
     List<Section> definitions() {
         return List.copyOf(definitions);
     }
@@ -190,7 +190,9 @@ final class MarkdownPage {
                     && cell.getPrevious() == null
                     && cell.getNext() != null
                     && cell.getFirstChild() instanceof StrongEmphasis) {
-                definitions.add(new Section(level, id, textOf(cell), textOf(cell.getNext())));
+                String anchor = generator.generateId("term " + textOf(cell));
+                ids.put(cell, anchor);
+                definitions.add(new Section(level, anchor, textOf(cell), textOf(cell.getNext())));
             }
         }
 

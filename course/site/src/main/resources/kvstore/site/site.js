@@ -46,8 +46,8 @@
     section.place.includes('/glossary.html') && section.title.toLowerCase().split(', ').includes(words.join(' '));
 
   const points = (section, words) => {
-    // The heading of a procedure begins with its verb, and so does a search for it.
-    let sum = defines(section, words) ? 100 : section.title.toLowerCase().startsWith(words[0]) ? 8 : 0;
+    // The heading of a procedure begins with its verb, and so does a search for it. That outweighs one more word in another heading.
+    let sum = defines(section, words) ? 100 : section.title.toLowerCase().startsWith(words[0]) ? 12 : 0;
     for (const word of words) {
       const inTitle = section.title.toLowerCase().includes(word);
       const inHeads = section.heads.includes(word);
@@ -128,12 +128,15 @@
     }
   });
 
-  // What is wider than its frame can be moved with the arrow keys.
-  for (const frame of document.querySelectorAll('pre, .table, .picture')) {
-    if (frame.scrollWidth > frame.clientWidth) {
-      frame.tabIndex = 0;
+  // What is wider than its frame can be moved with the arrow keys. A cut picture or table may look complete, so it gets a cue.
+  const frames = new ResizeObserver(changes => {
+    for (const {target: frame} of changes) {
+      const isWide = frame.scrollWidth > frame.clientWidth;
+      frame.tabIndex = isWide ? 0 : -1;
+      frame.classList.toggle('wide', isWide && frame.tagName !== 'PRE');
     }
-  }
+  });
+  document.querySelectorAll('pre, .table, .picture').forEach(frame => frames.observe(frame));
 
   const contents = document.getElementById('contents');
   const current = contents.querySelector('[aria-current]');
