@@ -216,8 +216,9 @@ final class ClusterProblems {
                                 .problem(Address.parse(node.address()).host())
                                 .map(problem -> "; on this machine, " + problem)
                                 .orElse("")
-                        + "; if it is not running there, start it with 'kv"
-                        + " node --data DIR' or 'systemctl start kvstore'"
+                        + "; if it is not running there, start it with "
+                        + (NodeJoin.isOnlyHere(node.self()) ? "'kv cluster restart " + name + "' in a local cluster, or with " : "")
+                        + "'kv node --data DIR' or 'systemctl start kvstore'"
                         + learnerFor(node);
         };
     }
