@@ -131,6 +131,9 @@ class DocumentationIT {
                     }
                 }
             }
+            assertThat(sandbox.has("data") && Documentation.name(page).startsWith("docs/"))
+                    .as("%s uses the default store, which may have the reader's data", page)
+                    .isFalse();
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import kvstore.repeat.Project;
 
 /**
- * A fresh directory that mirrors the project's through symbolic links, like the one a reader creates for each page.
+ * A fresh directory that stands for the root of the repository, and mirrors it through symbolic links.
  * Commands read the project's files, but their output stays here. {@code learn} is not linked, because tests must not
  * touch the reader's exercises.
  */
@@ -80,6 +80,10 @@ final class Sandbox implements Closeable {
     static void writeScript(Path file, String script) throws IOException {
         Files.writeString(file, script);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    boolean has(String name) {
+        return Files.exists(directory.resolve(name));
     }
 
     void writeFile(String name, String text) throws IOException {

@@ -6,74 +6,73 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import kvstore.repeat.LongTest;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the command that a reader starts each page with ("Where to type" in docs/README.md) in a small repository. */
+/** Checks that a reader can follow the pages in the root of the repository, in any order and without preparation. */
 class WhereToTypeTest {
-    @TempDir
-    Path root;
-
-    @BeforeEach
-    void makeARepository() throws IOException {
-        Files.createFile(root.resolve("kv"));
-        Files.createDirectory(root.resolve("data"));
-        Files.createDirectory(root.resolve("learn")); // exists in every checkout
-    }
+    /** Matches a directory in the root that a command or a program uses as a store. */
+    private static final Pattern STORE = Pattern.compile(
+            "(?:\\./kv[^|\n]* (?:-d|--data) |cp -r \\S+ |open\\(Path\\.of\\(\")([a-z][a-z0-9-]*)(?=[\\s\"])");
 
     @Test
-    void nextPageKeepsTheExercisesOfTheLastOne() throws Exception {
-        beginPageAnd("mkdir -p learn/week1 && echo solved > learn/week1/Solved.java");
+    void noTwoPagesUseTheSameStore() throws IOException {
+        Map<String, Set<String>> pagesByStore = new TreeMap<>();
+        for (Page page : Documentation.pages()) {
+            page.blocks().stream()
+                    .filter(block ->
+                            block.language().equals("console") || block.marker().startsWith("file: "))
+                    .flatMap(block -> STORE.matcher(block.text()).results())
+                    .forEach(store -> pagesByStore
+                            .computeIfAbsent(store.group(1), _ -> new TreeSet<>())
+                            .add(Documentation.name(page)));
+        }
 
-        String found = beginPageAnd("cat learn/week1/Solved.java");
-
-        assertThat(found).isEqualTo("solved\n");
-        assertThat(root.resolve("learn/week1/Solved.java")).hasContent("solved");
-    }
-
-    @Test
-    void nextPageFindsNothingOfTheLastOnesData() throws Exception {
-        beginPageAnd("mkdir data bytes && touch data/wal.log bytes/wal.log");
-
-        assertThat(beginPageAnd("ls -d kv data bytes 2>/dev/null")).isEqualTo("kv\n");
-        assertThat(root.resolve("data")).isEmptyDirectory();
+        assertThat(pagesByStore).containsKey("tour").doesNotContainKey("data");
+        assertThat(pagesByStore.entrySet())
+                .filteredOn(store -> store.getValue().size() > 1)
+                .isEmpty();
     }
 
     @Test
     @LongTest
-    void documentedGitCommandStagesTheExercises() throws Exception {
-        String add = "git add :/learn";
-        assertThat(Documentation.root().resolve("docs/learn.md")).content().contains(add);
+    void gitSeesTheExercisesButNotWhatAPageCreates(@TempDir Path root) throws Exception {
         Files.copy(Documentation.root().resolve(".gitignore"), root.resolve(".gitignore"));
-        beginPageAnd("git init ../.. && touch learn/Solved.java");
 
-        assertThat(beginPageAnd(add + " && git ls-files --full-name :/")).isEqualTo("learn/Solved.java\n");
+        String untracked = run(
+                root,
+                "git init -q && mkdir learn tour && touch learn/Solved.java tour/wal.log Numbers.java answers.txt"
+                        + " && git ls-files --others --exclude-standard");
+
+        assertThat(untracked).isEqualTo(".gitignore\nlearn/Solved.java\n");
     }
 
     @Test
-    void repositoryHasTheDirectoryOfTheExercisesFromTheStart() {
-        assertThat(Documentation.root().resolve("learn/.gitignore")).exists();
+    @LongTest
+    void gitIgnoresNoModule(@TempDir Path root) throws Exception {
+        Files.copy(Documentation.root().resolve(".gitignore"), root.resolve(".gitignore"));
+        StringBuilder command = new StringBuilder("git init -q && git check-ignore");
+        Pattern.compile("<module>(.+)</module>")
+                .matcher(Files.readString(Documentation.root().resolve("pom.xml")))
+                .results()
+                .forEach(module -> command.append(' ').append(module.group(1)).append("/pom.xml"));
+
+        assertThat(run(root, command.toString())).isEmpty();
     }
 
-    private String beginPageAnd(String command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder("bash", "-c", line() + "\n" + command)
-                .directory(root.toFile())
+    private static String run(Path directory, String command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder("bash", "-c", command)
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         process.waitFor();
         return output;
-    }
-
-    private static String line() throws IOException {
-        List<String> lines = Page.read(Documentation.root().resolve("docs/README.md")).blocks().stream()
-                .flatMap(block -> block.lines().stream())
-                .filter(line -> line.contains("ln -s"))
-                .toList();
-        assertThat(lines).hasSize(1);
-        return lines.get(0).replaceFirst("^\\$ ", "");
     }
 }

@@ -111,14 +111,14 @@ class SiteIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"week1/01-record-layout", "week2/04-tombstones-and-reads", "week7/02-log-and-commit"})
+    @ValueSource(strings = {"week1/01-record-layout", "week2/04-tombstones-and-reads", "week7/02-log-and-commit"})
     void onAPhoneNoWordOfCodeInATableIsBroken(String page) throws IOException {
         go("docs/" + page + ".html", PHONE);
 
-        assertThat(browser.run("return [...document.querySelectorAll('td code')]"
-                                + ".filter(code => /^[\\w=]+$/.test(code.textContent))"
-                                + ".filter(code => code.getClientRects().length > 1).map(code => code.textContent).join()")
+        assertThat(browser.run(
+                                "return [...document.querySelectorAll('td code')]"
+                                        + ".filter(code => /^[\\w=]+$/.test(code.textContent))"
+                                        + ".filter(code => code.getClientRects().length > 1).map(code => code.textContent).join()")
                         .getAsString())
                 .isEmpty();
     }

@@ -217,7 +217,9 @@ final class ClusterProblems {
                                 .map(problem -> "; on this machine, " + problem)
                                 .orElse("")
                         + "; if it is not running there, start it with "
-                        + (NodeJoin.isOnlyHere(node.self()) ? "'kv cluster restart " + name + "' in a local cluster, or with " : "")
+                        + (NodeJoin.isOnlyHere(node.self())
+                                ? "'kv cluster restart " + name + "' in a local cluster, or with "
+                                : "")
                         + "'kv node --data DIR' or 'systemctl start kvstore'"
                         + learnerFor(node);
         };
