@@ -239,11 +239,8 @@ final class Exercises {
             }
         }
         left.addAll(lines.subList(at, lines.size()));
-        String source = String.join("\n", left);
-        // Elsewhere, the imports are a hint. In the project, they would reveal our design.
-        boolean isProject =
-                tasks(Track.PROJECT).stream().anyMatch(task -> files(task).contains(file));
-        return (isProject ? Imports.removeUnused(source) : source).getBytes(UTF_8);
+        return Imports.withoutRevealing(String.join("\n", left), String.join("\n", lines))
+                .getBytes(UTF_8);
     }
 
     /** Returns the stub that replaces a task's solution in a region, whose index counts the task's regions in its file. */

@@ -1,6 +1,8 @@
 package kvstore.course.learn;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,26 +35,60 @@ final class Imports {
         String merged = addMissing(
                 withBlock(LineMerge.of(withoutBlock(base), withoutBlock(own), withoutBlock(newer)), block), newer);
         // If the newer code uses a name without importing it, the class has moved into this package.
-        return add(
+        String complete = add(
                 merged,
                 of(own).stream().filter(each -> !uses(reference, each.group(2))).toList());
+        return remove(complete, each -> !own.contains(each.group()) && isRevealing(each, complete, reference));
     }
 
-    /** Returns {@code source} with those imports of {@code donor} that it needs and lacks. */
+    /** Returns {@code source} with those imports of {@code donor} that it needs and lacks, if possible in its order. */
     static String addMissing(String source, String donor) {
         String result = add(source, of(donor));
-        boolean hasSameImports = lines(block(result)).equals(lines(block(donor)));
-        return hasSameImports && !result.equals(source) ? withBlock(withoutBlock(result), block(donor)) : result;
+        List<String> needed = lines(block(result));
+        if (result.equals(source) || !lines(block(donor)).containsAll(needed)) {
+            return result;
+        }
+        return remove(withBlock(withoutBlock(result), block(donor)), each -> !needed.contains(each.group()));
     }
 
-    static String removeUnused(String source) {
+    /** Removes the imports that only the solutions of {@code reference} use, and that would give them away. */
+    static String withoutRevealing(String stubbed, String reference) {
+        return remove(stubbed, each -> isRevealing(each, stubbed, reference));
+    }
+
+    private static boolean isRevealing(MatchResult declaration, String source, String reference) {
+        String name = declaration.group(2);
+        return uses(reference, name)
+                && !uses(source, name)
+                && !Pattern.compile("@(link|linkplain|throws|see)[\\s*]+" + name + "\\b")
+                        .matcher(source)
+                        .find();
+    }
+
+    private static String remove(String source, Predicate<MatchResult> isUnwanted) {
         String block = block(source);
         for (MatchResult declaration : of(source)) {
-            if (!isWildcard(declaration) && !uses(source, declaration.group(2))) {
+            if (!isWildcard(declaration) && isUnwanted.test(declaration)) {
                 block = block.replace(declaration.group() + "\n", "");
             }
         }
-        return withBlock(withoutBlock(source), block.stripLeading());
+        return block.equals(block(source))
+                ? source
+                : withBlock(withoutBlock(source), block.isBlank() ? "" : block.strip() + "\n\n");
+    }
+
+    /** Returns whether {@code own} differs from {@code base} at most in that it has fewer or reordered imports. */
+    static boolean addsNothing(String base, String own) {
+        return withoutBlock(base).equals(withoutBlock(own))
+                && lines(block(base)).containsAll(lines(block(own)));
+    }
+
+    /** Returns the line of a source that imports a simple name. */
+    static Optional<String> declarationOf(String name, String source) {
+        return of(source).stream()
+                .filter(each -> each.group(2).equals(name))
+                .map(MatchResult::group)
+                .findFirst();
     }
 
     private static List<String> lines(String block) {

@@ -30,6 +30,7 @@ final class LastFailure {
      */
     static void write(Week week, WorkingCopy copy, String test, List<String> properties) throws IOException {
         String settings = Stream.concat(Stream.of(TestRun.GRADING.substring("-D".length())), properties.stream())
+                .filter(property -> !property.startsWith(TestRun.BASE_DIRECTORY))
                 .map(property -> "        System.setProperty(\"" + property.replaceFirst("=", "\", \"") + "\");\n")
                 .collect(Collectors.joining());
         String[] names = test.split("#", 2);

@@ -120,8 +120,14 @@ public final class Learning {
             lines.add("A final test can still find mistakes: 'kv learn check " + week
                     + "' runs it once all exercises pass.");
         }
+        Task exercise = exercises.named(task.exercise());
+        boolean isWhole = task.parts().getLast().equals(exercise.parts().getLast());
+        if (isWhole && isComparable(exercise, copy)) {
+            lines.add("Compare yours with our solution: ./kv learn solution " + week + " " + exercise.name());
+        }
         if (task.track() == Track.OWN && later.isEmpty()) {
             lines.addAll(ownDone(task, copy));
+            lines.addAll(task.equals(exercise) ? nextWeek(copy) : List.of());
         }
         Optional<Task> next = later.stream().filter(each -> !each.deeper()).findFirst();
         if (next.isPresent()) {
@@ -129,6 +135,23 @@ public final class Learning {
             lines.addAll(NextStep.lines(exercises, next.get(), copy));
         }
         return lines;
+    }
+
+    private boolean isComparable(Task exercise, WorkingCopy copy) throws IOException {
+        return exercise.track() != Track.OWN && copy.stateOf(exercises, exercise) == WorkingCopy.State.OWN;
+    }
+
+    /** Returns the last lines after the main path, which say where the course continues. */
+    private List<String> nextWeek(WorkingCopy copy) throws IOException {
+        if (week == Week.WEEK10) {
+            return List.of("", CourseStatus.ENDING);
+        }
+        Optional<Week> next = week.next();
+        if (next.isEmpty()) {
+            return List.of();
+        }
+        String command = WorkingCopy.exists(copy.sibling(next.get()), next.get()) ? "check " : "start ";
+        return List.of("", "Next week: ./kv learn " + command + next.get());
     }
 
     private List<String> ownDone(Task task, WorkingCopy copy) throws IOException {
@@ -152,8 +175,12 @@ public final class Learning {
         }
         if (track == week.storeTrack()) {
             lines.addAll(waysToRun());
-            if (week == Week.WEEK10) {
-                lines.add(CourseStatus.ENDING);
+        }
+        for (Task task : exercises.tasks(track).reversed()) {
+            if (isComparable(task, copy)) {
+                lines.add("Compare any exercise with our solution, such as: ./kv learn solution " + week + " "
+                        + task.name());
+                break;
             }
         }
         if (track == Track.MAIN && !copy.hasStarted(exercises, Track.OWN)) {
@@ -171,6 +198,9 @@ public final class Learning {
                 .filter(Task::deeper)
                 .forEach(task -> lines.add("Optional: " + task.title() + " (" + task.place() + "): kv learn start "
                         + week + " " + task.name()));
+        if (track == week.storeTrack()) {
+            lines.addAll(nextWeek(copy));
+        }
         return lines;
     }
 

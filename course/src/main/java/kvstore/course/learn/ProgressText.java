@@ -14,6 +14,9 @@ final class ProgressText {
     private static final int MAX_FAILURE_LINES = 30;
     private static final int MAX_BESIDE = 5;
 
+    /** Begins the line in which a check explains its failure. */
+    private static final String CAUSE = "\n     cause: ";
+
     private static final String INDENT = " ".repeat(9);
     private static final int COLUMNS = 80;
 
@@ -171,8 +174,11 @@ final class ProgressText {
         String hint = task.hintFor(test).contains("exercise " + faulty.exercise())
                 ? task.hintFor(test)
                 : faulty.hintFor(test);
-        lines.addAll(item("hint", hint));
-        if (!hint.equals(faulty.hint())) {
+        boolean namesCause = progress.failure(test).contains(CAUSE); // the hint may be about another mistake
+        if (!namesCause) {
+            lines.addAll(item("hint", hint));
+        }
+        if (namesCause || !hint.equals(faulty.hint())) {
             lines.add("  more   ./kv learn hint " + exercises.week() + " " + faulty.name());
         }
         raftRule(test).ifPresent(rule -> lines.addAll(item("rule", rule)));
@@ -199,7 +205,9 @@ final class ProgressText {
         lines.add(heading + shortName(verdict.test()));
         copy.placeOfTest(verdict.test()).ifPresent(place -> lines.add("  " + place));
         // Without a hint that points into the code, the whole history or diagram is the only evidence.
-        int maxLines = Track.isOwn(verdict.test()) ? Integer.MAX_VALUE : MAX_FAILURE_LINES;
+        int maxLines = Track.isOwn(verdict.test()) || verdict.text().contains("\nHistory:\n")
+                ? Integer.MAX_VALUE
+                : MAX_FAILURE_LINES;
         lines.addAll(FailureText.lines(
                 verdict.text().replace(ClusterText.OWN_NODES, ClusterText.command(copy)), "  ", maxLines));
         if (!verdict.output().isBlank()) {

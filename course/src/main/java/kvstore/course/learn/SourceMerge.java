@@ -72,7 +72,13 @@ final class SourceMerge {
         Map<Part, Part> successors = Part.pair(inBase, inNewer);
         Map<Part, List<String>> baseBodies = new HashMap<>();
         Map<Part, List<String>> newerBodies = new HashMap<>();
-        for (Map.Entry<Part, Part> pair : Part.pair(inBase, inOwn).entrySet()) {
+        Map<Part, Part> marked = Part.pair(inBase, inOwn);
+        successors.forEach((part, successor) -> {
+            if (!marked.containsKey(part) && !Layout.contains(Exercises.lines(own), part.body())) {
+                newerBodies.put(successor, part.body()); // the student's code has replaced the markers too
+            }
+        });
+        for (Map.Entry<Part, Part> pair : marked.entrySet()) {
             Part part = pair.getKey();
             Part mine = pair.getValue();
             Part successor = successors.get(part);
@@ -140,7 +146,7 @@ final class SourceMerge {
     /** Returns whether a file differs from its base in more than its layout and its stubs. */
     boolean isEdited(String base, String own) throws IOException {
         String mine = Layout.normalize(own);
-        return !align(Layout.normalize(base), mine, "").base().equals(mine);
+        return !Imports.addsNothing(align(Layout.normalize(base), mine, "").base(), mine);
     }
 
     /** Carries over only the solutions, for a file whose base is unknown. Empty if the markers do not correspond. */

@@ -36,6 +36,9 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
     /** Skips the assertions on message text and tuning constants, which a student is free to choose. */
     static final String GRADING = "-Dkvstore.learn.grading=true";
 
+    /** Begins the property by which Maven, too, tells a test where to leave files. */
+    static final String BASE_DIRECTORY = "basedir=";
+
     private static final String MAIN = "kvstore.fork.ForkedTests";
     private static final int LINES_OF_TROUBLE = 20;
 
@@ -58,8 +61,12 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         this(classPath, workingDirectory, limit, List.of());
     }
 
-    TestRun with(List<String> properties) {
-        return new TestRun(classPath, workingDirectory, limit, properties);
+    TestRun with(List<String> more) {
+        return new TestRun(
+                classPath,
+                workingDirectory,
+                limit,
+                Stream.concat(properties.stream(), more.stream()).toList());
     }
 
     /** Returns a run with the given directories first on its class path. */

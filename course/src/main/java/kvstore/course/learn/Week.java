@@ -56,6 +56,11 @@ public enum Week {
                         + String.join(", ", names()) + Suggestion.phrase(name, names())));
     }
 
+    /** The following week; empty for the last. */
+    Optional<Week> next() {
+        return Arrays.stream(values()).filter(week -> week.compareTo(this) > 0).findFirst();
+    }
+
     /** The names of all weeks. */
     public static List<String> names() {
         return Arrays.stream(values()).map(Week::toString).toList();

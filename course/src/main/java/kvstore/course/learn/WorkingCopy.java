@@ -423,7 +423,8 @@ final class WorkingCopy {
         if (week.hasNodes()) {
             sourcePath.add(original().resolve("src/main/java")); // the classes that a RaftCopy leaves out
         }
-        return Compilation.compileWithNeeded(wanted, sourcePath, classPath(earlier), into, directory);
+        return CompileErrors.of(
+                this, Compilation.compileWithNeeded(wanted, sourcePath, classPath(earlier), into, directory));
     }
 
     /** Compiles the wanted files of the module against the given classes of earlier weeks. Returns the errors. */
@@ -439,8 +440,10 @@ final class WorkingCopy {
                 }
             }
         }
-        return Compilation.compileWithNeeded(
-                sources, List.of(origins().support()), classPath(earlier), into, directory);
+        return CompileErrors.of(
+                this,
+                Compilation.compileWithNeeded(
+                        sources, List.of(origins().support()), classPath(earlier), into, directory));
     }
 
     private List<Path> classPath(List<Path> earlier) throws IOException {
@@ -453,7 +456,7 @@ final class WorkingCopy {
         List<Path> classPath = new ArrayList<>(
                 List.of(classes, module().resolve("src/main/resources"), module().resolve("src/test/resources")));
         classPath.addAll(ClassPath.of(week, root));
-        return new TestRun(classPath, original(), LIMIT);
+        return new TestRun(classPath, original(), LIMIT, List.of(TestRun.BASE_DIRECTORY + module()));
     }
 
     /** Returns the reference test classes: all of them, or only the exercises' if the rest would take too long. */

@@ -22,9 +22,10 @@ import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the update of copies that versions 0.2 to 0.7 have made. Those of 0.4 have checksums, but no base text. */
+/** Tests the update of copies that versions 0.2 to 0.8 have made. Those of 0.4 have checksums, but no base text. */
 class ReleasedCopyTest {
     private static final String VERSION_06 = "baea370a";
     private static final String OWN_LINE = "// my own line\n";
@@ -65,11 +66,8 @@ class ReleasedCopyTest {
         Version07.addOwnTest(week, student);
         Student.edit(student.copy(week).resolve("pom.xml"), "</modules>", "<module>tools</module>$0");
         Files.createDirectory(student.copy(week).resolve("tools"));
-        List<String> sources = Exercises.sources(student.copy(week), week.module() + "/src").stream()
-                .filter(name -> name.matches(".*/kvstore/.*/\\w+\\.java") && !name.endsWith("/FirstTest.java"))
-                .toList();
 
-        assertEditsAreMerged(week, sources);
+        assertEditsAreMerged(week, givenSources(week));
 
         assertThat(student.copy(week).resolve(week.pom())).content().containsOnlyOnce("<!-- my library -->");
         assertThat(MavenFiles.modulesOf(student.copy(week)))
@@ -78,6 +76,72 @@ class ReleasedCopyTest {
                 .allSatisfy(
                         module -> assertThat(student.copy(week).resolve(module)).isDirectory());
         assertPasses(week);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    @LongTest
+    void mainPathOfVersion08KeepsItsEditsAndPasses(Week week) throws IOException {
+        Version08.MAIN.restore(week, student);
+
+        assertEditsAreMerged(week, givenSources(week));
+
+        assertCheckPasses(week);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    @LongTest
+    void allTracksOfVersion08KeepTheirEditsAndPass(Week week) throws IOException {
+        Version08.ALL_TRACKS.restore(week, student);
+
+        assertEditsAreMerged(week, givenSources(week));
+
+        Exercises exercises = Exercises.of(week, StarterHarness.root());
+        assertThat(WorkingCopy.in(student.copy(week), week, exercises.root())
+                        .hasStarted(exercises, week.trackOnRequest()))
+                .isEqualTo(exercises.hasSecondTrack());
+        assertCheckPasses(week);
+    }
+
+    /** Version 0.8 asked for no compaction, so its LSM tree is checked by stage. */
+    @ParameterizedTest
+    @CsvSource({
+        "WEEK1, own-map",
+        "WEEK2, own-lsm/reopen",
+        "WEEK2, own-lsm/bounds",
+        "WEEK2, own-lsm/crash",
+        "WEEK7, own-raft"
+    })
+    @LongTest
+    void ownDesignOfVersion08IsUnchangedAndPasses(Week week, String task) throws IOException {
+        Version08.ALL_TRACKS.restore(week, student);
+        Map<Path, String> design = new TreeMap<>();
+        for (String name : Exercises.sources(student.copy(week), week.module() + "/src/main")) {
+            if (Track.isOwn(name) && !name.endsWith("package-info.java")) {
+                design.put(
+                        student.copy(week).resolve(name),
+                        Student.text(student.copy(week).resolve(name)));
+            }
+        }
+        if (week == Week.WEEK2) { // its tree uses the log of its map
+            Version08.ALL_TRACKS.restore(Week.WEEK1, student);
+        }
+
+        assertCheckPasses(week, task);
+
+        assertThat(design).isNotEmpty();
+        for (Map.Entry<Path, String> file : design.entrySet()) {
+            assertThat(Student.text(file.getKey())).isEqualTo(file.getValue());
+        }
+    }
+
+    /** Lists the classes and tests of a copy that came from us, other than those of an own design. */
+    private List<String> givenSources(Week week) throws IOException {
+        return Exercises.sources(student.copy(week), week.module() + "/src").stream()
+                .filter(name -> name.matches(".*/kvstore/.*/\\w+\\.java") && !name.endsWith("/FirstTest.java"))
+                .filter(name -> !Track.isOwn(name))
+                .toList();
     }
 
     @Test
@@ -214,9 +278,16 @@ class ReleasedCopyTest {
                 new SolutionInserter(exercises, copy).of(task);
             }
         }
-        Run run = new Run(student.directory());
+        assertCheckPasses(week);
+    }
 
-        assertThat(run.kv("learn", "check", week.toString(), "--into=" + student.copy(week)))
+    private void assertCheckPasses(Week week, String... task) {
+        Run run = new Run(student.directory());
+        List<String> arguments = new ArrayList<>(List.of("learn", "check", week.toString()));
+        arguments.addAll(List.of(task));
+        arguments.add("--into=" + student.copy(week));
+
+        assertThat(run.kv(arguments.toArray(String[]::new)))
                 .as(() -> run.output() + run.errors())
                 .isZero();
     }

@@ -41,6 +41,13 @@ class SourceMergeTest {
     }
 
     @Test
+    void solutionWithoutMarkersIsKeptWhenOursChanges() throws IOException {
+        String unmarked = SOLVED.replaceAll(" *// exercise .*\n", "");
+
+        assertThat(merge(unmarked, BASE.replace(SOLUTION, "return 2;"))).isEqualTo(unmarked);
+    }
+
+    @Test
     void insertedReferenceSolutionFollowsOurs() throws IOException {
         assertThat(merge(BASE, SOLVED)).isEqualTo(SOLVED);
     }

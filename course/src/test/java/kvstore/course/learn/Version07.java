@@ -72,7 +72,7 @@ final class Version07 {
                 """);
     }
 
-    private static Map<String, String> entries(InputStream archive, String directory) throws IOException {
+    static Map<String, String> entries(InputStream archive, String directory) throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (ZipInputStream zip = new ZipInputStream(archive)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

@@ -46,8 +46,8 @@ final class WrongBodyHarness implements Closeable {
 
     private final List<Path> libraries;
     private final Process tests;
-    private final Writer asked;
-    private final BufferedReader said;
+    private final Writer requests;
+    private final BufferedReader responses;
     private int versions;
 
     WrongBodyHarness(Exercises exercises, Path directory) throws IOException {
@@ -71,8 +71,8 @@ final class WrongBodyHarness implements Closeable {
                 .directory(root.resolve(exercises.week().module()).toFile())
                 .redirectError(directory.resolve("output").toFile())
                 .start();
-        asked = tests.outputWriter(UTF_8);
-        said = tests.inputReader(UTF_8);
+        requests = tests.outputWriter(UTF_8);
+        responses = tests.inputReader(UTF_8);
     }
 
     /**
@@ -128,7 +128,11 @@ final class WrongBodyHarness implements Closeable {
                 }
             }
             changed.addAll(lines.subList(at, lines.size()));
-            sources.add(written(place, file, String.join("\n", changed).getBytes(UTF_8)));
+            String donor = Files.readString(exercises.origins().path(file));
+            sources.add(written(
+                    place,
+                    file,
+                    Imports.addMissing(String.join("\n", changed), donor).getBytes(UTF_8)));
         }
         Path classes = compiled(task.name() + ": " + wrong.what(), place, sources);
         return Stream.concat(Stream.of(classes), stage.classes().stream()).toList();
@@ -195,9 +199,9 @@ final class WrongBodyHarness implements Closeable {
         List<Path> version = new ArrayList<>(classes);
         version.addAll(reference);
         libraries.stream().filter(this::isOurs).forEach(version::add);
-        asked.write(joined(version) + "\t" + String.join(" ", wanted) + "\t" + String.join(" ", properties) + "\n");
-        asked.flush();
-        String answer = String.valueOf(said.readLine());
+        requests.write(joined(version) + "\t" + String.join(" ", wanted) + "\t" + String.join(" ", properties) + "\n");
+        requests.flush();
+        String answer = String.valueOf(responses.readLine());
         assertThat(answer).as("the result of %s", wanted).startsWith("red");
         return Arrays.stream(answer.split(" ", -1)).skip(1).collect(Collectors.toCollection(TreeSet::new));
     }

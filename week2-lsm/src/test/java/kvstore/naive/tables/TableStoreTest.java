@@ -38,7 +38,7 @@ class TableStoreTest {
             List.of(tombstone("plum")));
 
     /** Receives the tables of a failed run, for {@code kv inspect}. */
-    private static final Path EVIDENCE = Path.of("target", "crashed");
+    private static final Path EVIDENCE = Path.of(System.getProperty("basedir", ""), "target", "crashed");
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final DataDirectory directory = directory(disk);

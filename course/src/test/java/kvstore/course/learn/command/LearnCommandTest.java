@@ -177,8 +177,42 @@ class LearnCommandTest {
 
         assertThat(learn("check", "week1", "failure-latch")).isEqualTo(1);
 
+        assertThat(run.output()).contains("does not compile, so no test was run", latch + ":", ": incompatible types");
+    }
+
+    @Test
+    @LongTest
+    void stubHasNoImportOfOurSolutionAndACompileErrorNamesAMissingOne() throws IOException {
+        assertThat(learn("start", "week1")).isZero();
+        Path budget = Path.of(copy, "week1-wal/src/main/java/kvstore/simple/log/GroupCommit.java");
+        assertThat(budget).content().doesNotContain("CompletableFuture");
+        Files.writeString(
+                budget,
+                Files.readString(budget)
+                        .replace("return store;", "new CompletableFuture<>(); new ReentrantLock(); return store;"));
+
+        assertThat(learn("check", "week1", "fsync-budget")).isEqualTo(1);
+
         assertThat(run.output())
-                .contains("does not compile, so no test was run", "FailureLatch.java:", ": incompatible types");
+                .contains(
+                        budget + ":",
+                        "add:      import java.util.concurrent.CompletableFuture;",
+                        "add:      import java.util.concurrent.locks.ReentrantLock;");
+    }
+
+    @Test
+    @LongTest
+    void finishedExerciseOffersOurSolutionAndFinishedWeekNamesTheNext() throws IOException {
+        assertThat(learn("start", "week1")).isZero();
+        assertThat(learn("solution", "week1", "--put")).isZero();
+        Path store = Path.of(copy, "week1-wal/src/main/java/kvstore/naive/map/NaiveStore.java");
+        Files.writeString(store, Files.readString(store).replace("/naive-write\n", "/naive-write\n// mine\n"));
+
+        assertThat(learn("check", "week1", "naive-write")).isZero();
+        assertThat(run.output()).contains("Compare yours with our solution: ./kv learn solution week1 naive-write");
+
+        assertThat(learn("check", "week1")).isZero();
+        assertThat(run.output()).endsWith("Next week: ./kv learn start week2\n");
     }
 
     @Test
