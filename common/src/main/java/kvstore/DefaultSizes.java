@@ -1,6 +1,6 @@
 package kvstore;
 
-import static kvstore.MemtableBudget.MEMTABLES_PER_STORE;
+import static kvstore.internal.MemtableBudget.MEMTABLES_PER_STORE;
 
 /** Derives the default memtable and block cache sizes from the heap. The cache shrinks first. */
 final class DefaultSizes {

@@ -2,7 +2,6 @@ package kvstore;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import kvstore.explain.Trace;
 import kvstore.watch.StorePicture;
@@ -109,21 +108,6 @@ public abstract class ForwardingStore implements KeyValueStore {
     @Override
     public Instant time() {
         return store.time();
-    }
-
-    @Override
-    public Duration clockLag() {
-        return store.clockLag();
-    }
-
-    @Override
-    public Instant monotonicTime() {
-        return store.monotonicTime();
-    }
-
-    @Override
-    public Runnable holdExpiry(long steadyMillis) {
-        return store.holdExpiry(steadyMillis);
     }
 
     @Override

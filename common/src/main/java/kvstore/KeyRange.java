@@ -15,7 +15,7 @@ public final class KeyRange {
     private static final KeyRange ALL = new KeyRange(null, null);
 
     /** A range without keys. */
-    static final KeyRange NONE = new KeyRange(FIRST_KEY, FIRST_KEY);
+    private static final KeyRange NONE = new KeyRange(FIRST_KEY, FIRST_KEY);
 
     private static final int DESCRIBED_BYTES = 64;
 
@@ -91,11 +91,6 @@ public final class KeyRange {
     public KeyRange intersection(KeyRange other) {
         KeyRange both = new KeyRange(startsBefore(other) ? other.from : from, endsBefore(other) ? to : other.to);
         return both.isEmpty() ? NONE : both;
-    }
-
-    /** Returns the smallest range that contains both ranges. */
-    KeyRange span(KeyRange other) {
-        return new KeyRange(startsBefore(other) ? from : other.from, endsBefore(other) ? other.to : to);
     }
 
     /** Returns the smallest key at or after the lower bound. The caller must not modify the array. */

@@ -9,6 +9,9 @@ import java.util.Objects;
 import kvstore.explain.Action;
 import kvstore.explain.Outcome;
 import kvstore.explain.Trace;
+import kvstore.internal.BufferedTransaction;
+import kvstore.internal.RangeDeletes;
+import kvstore.internal.Transactions;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
@@ -166,32 +169,6 @@ public interface KeyValueStore extends Reader, Closeable {
      */
     default Instant time() {
         return Instant.now();
-    }
-
-    /**
-     * Returns the sum of the system clock's steps that the store has ignored; a step back is negative. At such a step, {@link #time} and
-     * the deadlines of all entries move by the same amount as this lag, so that the remaining TTLs do not change.
-     */
-    default Duration clockLag() {
-        return Duration.ZERO;
-    }
-
-    /**
-     * Returns a time from which to derive versions: at least {@link #time}, and no earlier than the results so far. That
-     * also holds across restarts, unless the system clock is set back while the store is closed. May write a file.
-     */
-    default Instant monotonicTime() {
-        return time();
-    }
-
-    /**
-     * For layers that validate their own transactions: until the result is run, which must happen exactly once, reads
-     * find no entry newly expired whose deadline is at or after the given time. {@link #time} keeps running.
-     *
-     * @param steadyMillis a deadline in epoch milliseconds, minus the {@link #clockLag}
-     */
-    default Runnable holdExpiry(long steadyMillis) {
-        return () -> {};
     }
 
     /** The current statistics. */

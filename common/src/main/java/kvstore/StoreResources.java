@@ -1,11 +1,7 @@
 package kvstore;
 
 import java.io.Closeable;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.LongFunction;
-import kvstore.io.BackgroundThreads;
+import kvstore.internal.ResourcePool;
 
 /**
  * A block cache, memory for memtables, and threads for flushes and compactions, shared by several stores of a process.
@@ -19,19 +15,10 @@ import kvstore.io.BackgroundThreads;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class StoreResources implements Closeable {
-    private final long blockCacheBytes;
-    private final MemtableBudget memtables;
-    private final ScheduledExecutorService flushes;
-    private final ScheduledExecutorService compactions;
-    private final Map<Class<?>, Object> caches = new HashMap<>();
-    private int stores;
-    private boolean closed;
+    private final ResourcePool pool;
 
-    private StoreResources(long blockCacheBytes, long memtableBytes, int threads) {
-        this.blockCacheBytes = blockCacheBytes;
-        this.memtables = new MemtableBudget(memtableBytes);
-        this.flushes = BackgroundThreads.pool("kvstore-flush", threads);
-        this.compactions = BackgroundThreads.pool("kvstore-compact", threads);
+    private StoreResources(ResourcePool pool) {
+        this.pool = pool;
     }
 
     /**
@@ -53,49 +40,12 @@ public final class StoreResources implements Closeable {
         if (threads < 1) {
             throw new IllegalArgumentException("at least one thread is required: threads=" + threads);
         }
-        return new StoreResources(blockCacheBytes, memtableBytes, threads);
+        return new StoreResources(new ResourcePool(blockCacheBytes, memtableBytes, threads));
     }
 
     /** Returns the current memory usage of the memtables of all stores. */
     public long memtableBytes() {
-        return memtables.heldBytes();
-    }
-
-    /** For engines: registers an open store. */
-    public synchronized void retain() {
-        if (closed) {
-            throw new IllegalStateException("the shared resources are closed");
-        }
-        stores++;
-    }
-
-    /** For engines: unregisters a closed store. */
-    public synchronized void release() {
-        stores--;
-    }
-
-    /** For engines: returns the shared memtable budget. */
-    public MemtableBudget memtables() {
-        return memtables;
-    }
-
-    /** For engines: threads for flushes. */
-    public ScheduledExecutorService flushes() {
-        return flushes;
-    }
-
-    /** For engines: threads for compactions. */
-    public ScheduledExecutorService compactions() {
-        return compactions;
-    }
-
-    /**
-     * For engines: returns the shared cache of the given type.
-     *
-     * @param create creates the cache on first use, given its size in bytes
-     */
-    public synchronized <T> T cache(Class<T> type, LongFunction<T> create) {
-        return type.cast(caches.computeIfAbsent(type, first -> create.apply(blockCacheBytes)));
+        return pool.memtables().heldBytes();
     }
 
     /**
@@ -104,12 +54,7 @@ public final class StoreResources implements Closeable {
      * @throws IllegalStateException if a store is still open, in which case nothing is closed
      */
     @Override
-    public synchronized void close() {
-        if (stores > 0) {
-            throw new IllegalStateException("close the stores first: stores=" + stores);
-        }
-        closed = true;
-        flushes.shutdown();
-        compactions.shutdown();
+    public void close() {
+        pool.close();
     }
 }

@@ -1,7 +1,7 @@
 package kvstore;
 
 import java.util.concurrent.TimeUnit;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 
 /**
  * A machine's wall clock and monotonic clock. A store needs both to expire keys: the wall clock can be changed, and the

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Objects;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.Operations;
+import kvstore.internal.WriteBatchInternal;
 
 /**
  * Puts, deletes and range deletions that are applied atomically and in order, so the last operation on a key wins.
@@ -17,7 +18,8 @@ import kvstore.codec.Operations;
 public final class WriteBatch {
     private static final Instant LATEST = Instant.ofEpochMilli(ExpiringValue.MAX_MILLIS);
 
-    final Operations operations = new Operations();
+    /** Engines read it through {@link WriteBatchInternal}. */
+    private final Operations operations = new Operations();
 
     /**
      * Sets the value of a key.
@@ -31,7 +33,7 @@ public final class WriteBatch {
         if (ExpiringValue.is(value, 0, value.length)) {
             return putExpiring(key, value, ExpiringValue.NEVER); // otherwise it would be misread as having a TTL
         }
-        checkRoom((long) key.length + value.length);
+        WriteBatchInternal.checkRoom(operations, (long) key.length + value.length);
         operations.put(key, value);
         return this;
     }
@@ -59,7 +61,7 @@ public final class WriteBatch {
     private WriteBatch putExpiring(byte[] key, byte[] value, long deadlineMillis) {
         Limits.checkKey(key);
         Limits.checkExpiringValue(value);
-        checkRoom((long) key.length + value.length + ExpiringValue.HEADER_BYTES);
+        WriteBatchInternal.checkRoom(operations, (long) key.length + value.length + ExpiringValue.HEADER_BYTES);
         operations.putExpiring(key, value, deadlineMillis);
         return this;
     }
@@ -67,7 +69,7 @@ public final class WriteBatch {
     /** Deletes a key. Throws the same exceptions as {@link #put}. */
     public WriteBatch delete(byte[] key) {
         Limits.checkKey(key);
-        checkRoom(key.length);
+        WriteBatchInternal.checkRoom(operations, key.length);
         operations.delete(key);
         return this;
     }
@@ -90,7 +92,7 @@ public final class WriteBatch {
                     + " bytes: boundBytes=" + boundBytes);
         }
         if (!range.isEmpty()) {
-            checkRoom((long) from.length + to.length);
+            WriteBatchInternal.checkRoom(operations, (long) from.length + to.length);
             operations.deleteRange(from, to);
         }
         return this;
@@ -105,13 +107,5 @@ public final class WriteBatch {
     public WriteBatch clear() {
         operations.clear();
         return this;
-    }
-
-    void checkRoom(long payloadBytes) {
-        long bytes = operations.byteSize() + payloadBytes + Operations.MAX_OVERHEAD_BYTES;
-        if (bytes > Limits.MAX_BATCH_BYTES) {
-            throw new IllegalArgumentException(
-                    "a batch has at most " + Limits.MAX_BATCH_BYTES + " bytes (256 MiB): batchBytes=" + bytes);
-        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.repeat.LongTest;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import kvstore.cli.launch.Sources;
 import kvstore.cli.launch.WindowsArguments;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Failures;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import org.jline.terminal.TerminalBuilder;
 
 /** The entry point of {@code kv}. */

@@ -174,7 +174,7 @@ public final class Operations {
     }
 
     /**
-     * Records the {@linkplain kvstore.KeyValueStore#clockLag lag} with which the writer computed its deadlines from
+     * Records the {@linkplain kvstore.internal.ExpiryClock#clockLag lag} with which the writer computed its deadlines from
      * TTLs, so that a clock step before the write does not change those TTLs.
      */
     public void assumeLag(OptionalLong millis) {

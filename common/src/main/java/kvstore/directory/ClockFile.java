@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.UnsupportedFormatException;
 import kvstore.io.Disk;
-import kvstore.io.ProductName;
+import kvstore.io.internal.ProductName;
 
 /**
  * The file {@code CLOCK}, a persisted high-water mark: keys with a deadline before this time may have been reported as

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.UnsupportedFormatException;
 import kvstore.io.Disk;
-import kvstore.io.ProductName;
+import kvstore.io.internal.ProductName;
 
 /**
  * The {@code STORE} file: two lines of text that record the directory's engine and format version.

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import kvstore.io.internal.OwnerOnly;
 
 /** Creates independent copies of files. */
 final class FileCopy {

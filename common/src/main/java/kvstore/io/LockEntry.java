@@ -3,6 +3,7 @@ package kvstore.io;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
+import kvstore.io.internal.ProductName;
 
 /**
  * An entry in the process-wide registry of locked files. The registry is stored as strings in the system properties,

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import kvstore.io.internal.OperatingSystem;
+import kvstore.io.internal.OwnerOnly;
 
 /**
  * A file lock that excludes both other processes and other callers in this process.

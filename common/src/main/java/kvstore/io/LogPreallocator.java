@@ -9,6 +9,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import kvstore.io.internal.BackgroundThreads;
+import kvstore.io.internal.OverwritingFileSystems;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
+import kvstore.io.internal.OperatingSystem;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.io.internal.BackgroundThreads;
 
 /**
  * A memory-mapped region of a file that can be unmapped explicitly. {@link MappedMemory} reads and writes it.

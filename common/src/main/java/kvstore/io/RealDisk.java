@@ -23,6 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import kvstore.io.internal.OperatingSystem;
+import kvstore.io.internal.OwnerOnly;
+import kvstore.io.internal.RemoteFileSystems;
+import kvstore.io.internal.WindowsFiles;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Disk} implementation for the operating system's file system. */

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import kvstore.io.internal.WindowsFiles;
 
 /** The real Windows file operations. They are not affected by interrupts. */
 final class RealWindowsCalls implements WindowsFiles.Calls {

@@ -7,6 +7,7 @@ import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import kvstore.io.internal.OperatingSystem;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,9 +14,9 @@ import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 

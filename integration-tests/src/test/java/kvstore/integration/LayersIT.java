@@ -141,7 +141,7 @@ class LayersIT {
             .layer("fields")
             .definedBy("kvstore.fields..")
             .layer("api")
-            .definedBy("kvstore", "kvstore.explain", "kvstore.watch")
+            .definedBy("kvstore", "kvstore.explain", "kvstore.watch", "kvstore.internal")
             .layer("linearizable")
             .definedBy("kvstore.linearizable..")
             .layer("io")
@@ -282,7 +282,9 @@ class LayersIT {
             .beFreeOfCycles()
             // kvstore.net holds both the entry points to its subpackages and
             // types that the subpackages share.
-            .ignoreDependency(resideInAPackage("kvstore.net"), resideInAPackage("kvstore.net.*"));
+            .ignoreDependency(resideInAPackage("kvstore.net"), resideInAPackage("kvstore.net.*"))
+            // The real disk uses WindowsFiles, which wraps its files.
+            .ignoreDependency(resideInAPackage("kvstore.io.internal"), resideInAPackage("kvstore.io"));
 
     @ArchTest
     static final ArchRule addressIsNotUsedByTheClassesThatItUses = noClasses()
@@ -421,6 +423,7 @@ class LayersIT {
             .that()
             .resideOutsideOfPackages(
                     "kvstore.io",
+                    "kvstore.io.internal",
                     "kvstore.base", // scratch directories
                     "kvstore.cli..",
                     "kvstore.admin..",

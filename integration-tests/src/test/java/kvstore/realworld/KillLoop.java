@@ -14,7 +14,7 @@ import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import kvstore.lab.BrokenPromise;
 import kvstore.lab.Promise;
 import kvstore.programs.ChildProcess;

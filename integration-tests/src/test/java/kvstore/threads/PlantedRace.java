@@ -17,8 +17,8 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import org.jspecify.annotations.Nullable;
 
 /** Stores with a planted race, each of a kind that real stores have had. None is visible to a single thread. */

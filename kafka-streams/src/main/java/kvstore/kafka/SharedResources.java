@@ -8,7 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import kvstore.StoreResources;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 
 /**
  * Reference-counted {@link StoreResources}, one per budget. An application has a store for each task and store name, so

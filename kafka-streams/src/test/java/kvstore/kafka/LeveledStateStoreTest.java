@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import kvstore.StoreOptions;
+import kvstore.internal.ResourcePool;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.waiting.Eventually;
@@ -299,10 +300,10 @@ class LeveledStateStoreTest {
 
         store.close();
         assertThat(shared.resources().memtableBytes()).isPositive().isLessThan(both);
-        assertThat(shared.resources().flushes().isShutdown()).isFalse();
+        assertThat(ResourcePool.of(shared.resources()).flushes().isShutdown()).isFalse();
 
         second.close();
-        assertThat(shared.resources().flushes().isShutdown()).isTrue();
+        assertThat(ResourcePool.of(shared.resources()).flushes().isShutdown()).isTrue();
     }
 
     private LeveledStateStore open(SimulatedDisk on, String format) {

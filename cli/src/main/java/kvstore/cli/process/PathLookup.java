@@ -4,7 +4,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import org.jspecify.annotations.Nullable;
 
 /** Finds programs as a shell does. */

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 
 /** Reads a process's state, such as stopped or zombie, from the operating system. Not available on Windows. */
 public final class ProcessState {

@@ -3,7 +3,7 @@ package kvstore.cli.shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.LineReader;
 import org.jline.reader.Widget;

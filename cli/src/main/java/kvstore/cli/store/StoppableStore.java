@@ -16,13 +16,13 @@ import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
-import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 import kvstore.explain.Trace;
-import kvstore.io.BackgroundThreads;
+import kvstore.internal.RangeDeletes;
+import kvstore.io.internal.BackgroundThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import org.jspecify.annotations.Nullable;
 
 /**

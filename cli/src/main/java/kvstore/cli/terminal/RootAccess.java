@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import kvstore.directory.FileNames;
-import kvstore.io.OperatingSystem;
 import kvstore.io.RealDisk;
+import kvstore.io.internal.OperatingSystem;
 
 /**
  * Checks of the paths that root is about to use. Other users pass. Root is refused another user's existing data, whose

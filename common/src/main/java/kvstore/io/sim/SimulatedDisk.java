@@ -18,7 +18,7 @@ import kvstore.io.Disk;
 import kvstore.io.FileIdentity;
 import kvstore.io.FileLockedException;
 import kvstore.io.ReadFile;
-import kvstore.io.WindowsFiles;
+import kvstore.io.internal.WindowsFiles;
 
 /**
  * An in-memory {@link Disk} for crash and fault testing. It records every modification, and can simulate power

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import kvstore.io.WindowsFiles;
+import kvstore.io.internal.WindowsFiles;
 
 /** The behavior in which Windows differs from Linux, for a {@link SimulatedDisk}. Guarded by the disk's monitor. */
 final class WindowsRules {

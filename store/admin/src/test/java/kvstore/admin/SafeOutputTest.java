@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kvstore.cli.Run;
 import kvstore.cli.terminal.Environment.Terminals;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -14,10 +14,10 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TimeSource;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.directory.ClockFile;
 import kvstore.directory.ClockMarks;
 import kvstore.directory.FileNames;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.io.Disk;
 
 /**

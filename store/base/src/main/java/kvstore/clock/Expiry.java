@@ -105,7 +105,7 @@ public final class Expiry implements Closeable {
         return used ? new ReadTime(clock, holds.readTime()) : ReadTime.NOTHING_EXPIRES;
     }
 
-    /** Implements {@link kvstore.KeyValueStore#holdExpiry}. */
+    /** Implements {@link kvstore.internal.ExpiryClock#holdExpiry}. */
     public Runnable hold(long steadyMillis) {
         return used ? holds.hold(steadyMillis) : () -> {};
     }
@@ -115,12 +115,12 @@ public final class Expiry implements Closeable {
         return Instant.ofEpochMilli(clock.now() + clock.lagMillis());
     }
 
-    /** Implements {@link kvstore.KeyValueStore#monotonicTime}. */
+    /** Implements {@link kvstore.internal.ExpiryClock#monotonicTime}. */
     public Instant monotonicTime() {
         return Instant.ofEpochMilli(clock.monotonicMillis());
     }
 
-    /** Implements {@link kvstore.KeyValueStore#clockLag}. */
+    /** Implements {@link kvstore.internal.ExpiryClock#clockLag}. */
     public Duration lag() {
         var _ = clock.now();
         return Duration.ofMillis(clock.lagMillis());

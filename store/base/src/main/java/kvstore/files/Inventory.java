@@ -13,8 +13,8 @@ import kvstore.codec.Crc32c;
 import kvstore.directory.CheckedText;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
-import kvstore.io.ProductName;
 import kvstore.io.ReadFile;
+import kvstore.io.internal.ProductName;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,8 +14,8 @@ import kvstore.fields.FieldSplitter;
 import kvstore.fields.FieldType;
 import kvstore.fields.Validity;
 import kvstore.io.Disk;
-import kvstore.io.ProductName;
 import kvstore.io.ReadFile;
+import kvstore.io.internal.ProductName;
 
 /**
  * Splits a directory's text files into one field per line for inspection: {@code STORE}, {@code INVENTORY}, {@code

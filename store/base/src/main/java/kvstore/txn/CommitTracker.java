@@ -11,12 +11,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import kvstore.ConflictException;
 import kvstore.KeyRange;
-import kvstore.KeyRangeSet;
 import kvstore.KeyValueStore;
 import kvstore.ReadSet;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
+import kvstore.internal.ExpiryClock;
+import kvstore.internal.KeyRangeSet;
+import kvstore.internal.WriteBatchInternal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,7 +171,9 @@ public final class CommitTracker {
          */
         public Runnable holdExpiry(KeyValueStore store) {
             // Without the check, overlapping retries could keep an entry alive forever.
-            return validUntil == Long.MAX_VALUE || conflict(store) != null ? () -> {} : store.holdExpiry(validUntil);
+            return validUntil == Long.MAX_VALUE || conflict(store) != null
+                    ? () -> {}
+                    : ExpiryClock.of(store).holdExpiry(validUntil);
         }
 
         /** Records a conflict if an entry that was read has expired, and returns the conflict, if any. */

@@ -2,9 +2,10 @@ package kvstore.txn;
 
 import java.time.Instant;
 import kvstore.KeyValueStore;
+import kvstore.internal.ExpiryClock;
 
 /**
- * The result of a read, with the {@linkplain KeyValueStore#clockLag lag} that its instants include. Code that keeps
+ * The result of a read, with the {@linkplain ExpiryClock#clockLag lag} that its instants include. Code that keeps
  * deadlines across calls subtracts the lag, and so works in <em>steady time</em>, which no clock step moves.
  */
 public record Lagged<T>(T value, long lagMillis) {
@@ -17,9 +18,9 @@ public record Lagged<T>(T value, long lagMillis) {
     /** Runs a read, and repeats it if the clock was stepped meanwhile. */
     public static <T, E extends Exception> Lagged<T> read(KeyValueStore store, Read<T, E> read) throws E {
         while (true) {
-            long lag = store.clockLag().toMillis();
+            long lag = ExpiryClock.of(store).clockLag().toMillis();
             T value = read.run();
-            if (store.clockLag().toMillis() == lag) {
+            if (ExpiryClock.of(store).clockLag().toMillis() == lag) {
                 return new Lagged<>(value, lag);
             }
         }

@@ -19,7 +19,7 @@ import kvstore.compaction.CompactionPicker;
 import kvstore.compaction.Levels;
 import kvstore.compaction.Settings;
 import kvstore.compaction.TableInfo;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.watch.StoreEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -14,7 +14,6 @@ import kvstore.Durability;
 import kvstore.KeyFilter;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
-import kvstore.StoreResources;
 import kvstore.StoreStats;
 import kvstore.clock.ReadTime;
 import kvstore.compaction.CompactionPicker;
@@ -26,6 +25,7 @@ import kvstore.compaction.TieredPicker;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.filter.MemtableFilter;
+import kvstore.internal.ResourcePool;
 import kvstore.lsm.TableHandle;
 import kvstore.lsm.TableLayer;
 import kvstore.lsm.TableSet;
@@ -76,7 +76,7 @@ final class LevelTables implements TableLayer {
     private final long memtableBytes;
     private final boolean needsLogs;
     private final boolean compacting;
-    private final @Nullable StoreResources shared;
+    private final @Nullable ResourcePool shared;
     private final StoreListener listener;
     private final KeyFilter keyFilter;
     private volatile LevelSet current;
@@ -102,7 +102,7 @@ final class LevelTables implements TableLayer {
         this.directory = directory;
         this.memtableBytes = options.memtableBytes();
         this.compacting = options.isCompacting();
-        this.shared = options.resources().orElse(null);
+        this.shared = ResourcePool.of(options).orElse(null);
         this.needsLogs = options.durability() != Durability.NONE;
         this.listener = options.listener();
         this.keyFilter = options.keyFilter();
@@ -111,7 +111,7 @@ final class LevelTables implements TableLayer {
                 this,
                 picker,
                 settings,
-                options.resources().map(StoreResources::compactions).orElse(null));
+                ResourcePool.of(options).map(ResourcePool::compactions).orElse(null));
         this.manifest = Manifest.open(directory);
         this.files = new TableFiles(directory, options, counters);
         this.namesAtOpening = directory.list();

@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations.Kind;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.sorted.RangeTombstones;
 import kvstore.sorted.RangeTombstones.Fragment;
 

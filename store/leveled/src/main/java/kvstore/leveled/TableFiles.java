@@ -21,6 +21,7 @@ import kvstore.compaction.Levels;
 import kvstore.compaction.TableInfo;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
+import kvstore.internal.ResourcePool;
 import kvstore.io.Disk;
 import kvstore.lsm.TableHandle;
 import kvstore.memtable.Memtable;
@@ -69,7 +70,7 @@ final class TableFiles {
         this.options = options.tables();
         this.partitioning = options.partitioning().orElse(() -> true);
         this.groupBytes = options.memtableBytes() / 4; // one group for a usual table, and bounded for a tiered one
-        this.cache = options.resources()
+        this.cache = ResourcePool.of(options)
                 .map(shared -> shared.cache(BlockCache.class, BlockCache::shared))
                 .orElseGet(() -> new BlockCache(options.blockCacheBytes()));
         this.counters = counters;

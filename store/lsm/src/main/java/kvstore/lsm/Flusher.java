@@ -6,11 +6,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kvstore.StoreOptions;
-import kvstore.StoreResources;
 import kvstore.base.BackgroundWork;
 import kvstore.base.FlightRecording;
 import kvstore.directory.DataDirectory;
-import kvstore.io.BackgroundThreads;
+import kvstore.internal.ResourcePool;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.wal.FailureLatch;
 import kvstore.watch.StoreEvent;
 import kvstore.watch.StoreListener;
@@ -69,7 +69,7 @@ final class Flusher {
         this.work = new BackgroundWork(
                 new Flushes(),
                 THREADS,
-                options.resources().map(StoreResources::flushes).orElse(null));
+                ResourcePool.of(options).map(ResourcePool::flushes).orElse(null));
     }
 
     /** Starts the flusher. If no thread can be created, a later {@link #close} returns immediately. */

@@ -13,15 +13,12 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.LocalStore;
-import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
-import kvstore.StoreResources;
 import kvstore.StoreStats;
 import kvstore.VerifyReport;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.clock.Expiry;
 import kvstore.clock.ReadTime;
 import kvstore.codec.Operations;
@@ -30,6 +27,10 @@ import kvstore.directory.ExistingDirectory;
 import kvstore.directory.GuardedDirectory;
 import kvstore.explain.Trace;
 import kvstore.files.CheckpointDirectory;
+import kvstore.internal.ExpiryClock;
+import kvstore.internal.RangeDeletes;
+import kvstore.internal.ResourcePool;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.io.Closing;
 import kvstore.wal.CommitValidator;
 import kvstore.wal.ThreadBatch;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @see kvstore.simple.lsm.SimpleLsm the simple version, to read first
  */
-public final class LsmStore implements LocalStore {
+public final class LsmStore implements LocalStore, ExpiryClock {
     private final DataDirectory directory;
     private final StoreOptions options;
     private final TableLayout layout;
@@ -76,11 +77,11 @@ public final class LsmStore implements LocalStore {
 
     /** Opens the store in a directory with the given table layout, creating the store if necessary. */
     public static LsmStore open(Path path, StoreOptions options, TableLayout layout) throws IOException {
-        options.resources().ifPresent(StoreResources::retain);
+        ResourcePool.of(options).ifPresent(ResourcePool::retain);
         try {
             return openAlone(path, options, layout);
         } catch (IOException | RuntimeException | Error e) {
-            options.resources().ifPresent(StoreResources::release);
+            ResourcePool.of(options).ifPresent(ResourcePool::release);
             throw e;
         }
     }
@@ -448,7 +449,7 @@ public final class LsmStore implements LocalStore {
             writes.closeLogs();
         } finally {
             view.close();
-            options.resources().ifPresent(StoreResources::release);
+            ResourcePool.of(options).ifPresent(ResourcePool::release);
         }
     }
 

@@ -1,9 +1,9 @@
 package kvstore.lsm;
 
 import java.util.function.LongSupplier;
-import kvstore.MemtableBudget;
 import kvstore.StoreOptions;
-import kvstore.StoreResources;
+import kvstore.internal.MemtableBudget;
+import kvstore.internal.ResourcePool;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ final class MemtableLimit {
     MemtableLimit(StoreOptions options, Runnable flush, LongSupplier pinnedBytes) {
         this.pinnedBytes = pinnedBytes;
         this.maxBytes = options.memtableBytes();
-        this.budget = options.resources().map(StoreResources::memtables).orElse(null);
+        this.budget = ResourcePool.of(options).map(ResourcePool::memtables).orElse(null);
         this.share = budget == null ? null : budget.join(flush);
     }
 

@@ -3,7 +3,7 @@ package kvstore.lsm;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.memtable.Memtable;
 import kvstore.memtable.MemtableLoader;
 

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.explain.Trace;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.RangeMask;
 import kvstore.sorted.RangeTombstones;

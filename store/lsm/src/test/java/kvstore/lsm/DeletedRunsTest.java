@@ -19,7 +19,7 @@ import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;

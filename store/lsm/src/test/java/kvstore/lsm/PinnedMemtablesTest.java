@@ -37,10 +37,10 @@ class PinnedMemtablesTest {
         try (StoreResources shared = StoreResources.create(1 << 20, 64 << 20, 1);
                 KeyValueStore store = open(StoreOptions.defaults().withResources(shared))) {
             Snapshot snapshot = pinMemtable(store);
-            assertThat(shared.memtables().heldBytes()).isGreaterThan(VALUE_BYTES);
+            assertThat(shared.memtableBytes()).isGreaterThan(VALUE_BYTES);
 
             snapshot.close();
-            Eventually.isTrue(() -> shared.memtables().heldBytes() < VALUE_BYTES);
+            Eventually.isTrue(() -> shared.memtableBytes() < VALUE_BYTES);
         }
     }
 

@@ -19,7 +19,7 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
-import kvstore.Transactions.SnapshotSource;
+import kvstore.internal.Transactions.SnapshotSource;
 import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
 import kvstore.net.link.Ranges;

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.Function;
 import kvstore.Entry;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import org.jspecify.annotations.Nullable;
 
 /** Utilities for iterating over and splitting write batches. */

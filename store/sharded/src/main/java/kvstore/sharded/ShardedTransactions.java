@@ -8,11 +8,11 @@ import java.util.OptionalInt;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
-import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.RangeDeletes;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.net.client.TransactionSnapshot;
 import kvstore.net.link.SingleShard;
 

@@ -4,10 +4,10 @@ import java.io.IOException;
 import kvstore.ConflictException;
 import kvstore.ForwardingStore;
 import kvstore.KeyValueStore;
-import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.RangeDeletes;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.txn.CommitTracker;
 
 /**

@@ -17,14 +17,15 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.LocalStore;
-import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.Operations;
+import kvstore.internal.ExpiryClock;
+import kvstore.internal.RangeDeletes;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.net.StoreId;
 import kvstore.replication.v1.FetchReply;
 import kvstore.replication.v1.FetchRequest;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Lifecycle.</b> Owns and closes the underlying store.
  */
-public final class LeadingStore implements LocalStore, StoreId.Source {
+public final class LeadingStore implements LocalStore, ExpiryClock, StoreId.Source {
     private final ReplicatedStore replicated;
     private final KeyValueStore store;
     private final LeaderOptions leading;
@@ -370,17 +371,17 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
 
     @Override
     public Duration clockLag() {
-        return store.clockLag();
+        return ExpiryClock.of(store).clockLag();
     }
 
     @Override
     public Instant monotonicTime() {
-        return store.monotonicTime();
+        return ExpiryClock.of(store).monotonicTime();
     }
 
     @Override
     public Runnable holdExpiry(long steadyMillis) {
-        return store.holdExpiry(steadyMillis);
+        return ExpiryClock.of(store).holdExpiry(steadyMillis);
     }
 
     @Override

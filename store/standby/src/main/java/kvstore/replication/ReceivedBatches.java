@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.replication.v1.Batch;
 
 /**

@@ -10,8 +10,8 @@ import kvstore.KeyValueStore;
 import kvstore.LocalStore;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.directory.DataDirectory;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.io.Disk;
 import org.jspecify.annotations.Nullable;
 

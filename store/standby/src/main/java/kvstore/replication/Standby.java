@@ -8,8 +8,8 @@ import kvstore.Cursor;
 import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.ExpiringValue;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.replication.v1.FetchReply;
 import kvstore.replication.v1.FetchRequest;
 

@@ -16,6 +16,7 @@ import kvstore.StorageEngine;
 import kvstore.TimeSource;
 import kvstore.WriteBatch;
 import kvstore.clock.ClockReset;
+import kvstore.internal.ExpiryClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -129,27 +130,27 @@ class ClockStepTest {
         time.wall -= DAY_MILLIS;
 
         assertLeft(primary, HOUR, "before", "after", "absolute");
-        assertThat(primary.clockLag()).isZero();
+        assertThat(ExpiryClock.of(primary).clockLag()).isZero();
     }
 
     @Test
     void monotonicTimeSurvivesAnUndoneStepAndACrash() throws IOException {
         step();
-        Instant before = primary.monotonicTime();
+        Instant before = ExpiryClock.of(primary).monotonicTime();
         assertThat(before).isEqualTo(primary.time());
         time.wall -= DAY_MILLIS;
-        assertThat(primary.clockLag()).isZero();
+        assertThat(ExpiryClock.of(primary).clockLag()).isZero();
         first.kill();
 
         try (KeyValueStore store = first.open()) {
-            assertThat(store.monotonicTime()).isAfterOrEqualTo(before);
+            assertThat(ExpiryClock.of(store).monotonicTime()).isAfterOrEqualTo(before);
         }
     }
 
     @Test
     void resetEndsTheLeadOfAnUndoneStep() throws IOException {
         step();
-        var unusedTime = primary.monotonicTime();
+        var unusedTime = ExpiryClock.of(primary).monotonicTime();
         time.wall -= DAY_MILLIS;
         primary.close();
         assertThat(ClockReset.isNeeded(Machine.DIRECTORY, first.options())).isTrue();
@@ -157,7 +158,7 @@ class ClockStepTest {
         var _ = ClockReset.run(StorageEngine.named("map"), Machine.DIRECTORY, first.options());
 
         try (KeyValueStore store = first.open()) {
-            assertThat(store.monotonicTime()).isEqualTo(store.time());
+            assertThat(ExpiryClock.of(store).monotonicTime()).isEqualTo(store.time());
             assertLeft(store, HOUR, "before", "after", "absolute");
         }
     }
@@ -170,7 +171,7 @@ class ClockStepTest {
         var _ = ClockReset.run(StorageEngine.named("map"), Machine.DIRECTORY, first.options());
 
         try (KeyValueStore store = first.open()) {
-            assertThat(store.clockLag()).isZero();
+            assertThat(ExpiryClock.of(store).clockLag()).isZero();
             assertLeft(store, HOUR, "before", "after", "absolute");
         }
     }

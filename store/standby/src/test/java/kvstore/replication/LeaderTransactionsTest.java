@@ -20,8 +20,8 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.Operations;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.replication.v1.Batch;
 import org.junit.jupiter.api.Test;
 

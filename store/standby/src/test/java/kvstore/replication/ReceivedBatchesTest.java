@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.repeat.TestData;
 import kvstore.repeat.Ungraded;
 import kvstore.replication.v1.Batch;

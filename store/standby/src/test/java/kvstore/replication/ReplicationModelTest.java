@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.repeat.Setting;
 import kvstore.repeat.Ungraded;
 import kvstore.replication.v1.Batch;

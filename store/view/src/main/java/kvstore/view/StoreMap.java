@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StoreTransaction;
-import kvstore.Transactions;
+import kvstore.internal.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,10 +22,11 @@ import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.clock.Expiry;
 import kvstore.codec.Operations;
 import kvstore.directory.DataDirectory;
+import kvstore.internal.ExpiryClock;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.wal.CommitValidator;
 import kvstore.wal.Committer;
@@ -147,7 +148,7 @@ class CommitValidatorTest {
         data.put(X, X, Duration.ofSeconds(1));
         time.pass(Duration.ofSeconds(2));
 
-        Runnable release = data.holdExpiry(0);
+        Runnable release = ExpiryClock.of(data).holdExpiry(0);
 
         assertThat(data.get(X)).isNull();
         release.run();

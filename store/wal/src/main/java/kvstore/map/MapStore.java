@@ -12,12 +12,10 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
-import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.clock.Expiry;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
@@ -28,6 +26,9 @@ import kvstore.explain.Trace;
 import kvstore.files.CheckpointDirectory;
 import kvstore.files.Inventory;
 import kvstore.files.InventoryFile;
+import kvstore.internal.ExpiryClock;
+import kvstore.internal.RangeDeletes;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.io.Closing;
 import kvstore.wal.CommitSteps;
 import kvstore.wal.CommitValidator;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * requires it, applies the group to the map and publishes it to readers. Reads use only the map. The
  * {@link RewriteScheduler} bounds the size of the log.
  */
-final class MapStore implements KeyValueStore {
+final class MapStore implements KeyValueStore, ExpiryClock {
     private final DataDirectory directory;
     private final StoreOptions options;
     private final VersionedMap map = new VersionedMap();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.TestData;
 import kvstore.wal.LogWriter;

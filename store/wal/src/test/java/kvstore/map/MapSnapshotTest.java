@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.clock.ReadTime;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import org.junit.jupiter.api.Test;
 
 class MapSnapshotTest {

@@ -13,8 +13,8 @@ import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 

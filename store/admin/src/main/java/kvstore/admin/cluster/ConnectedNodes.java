@@ -23,7 +23,7 @@ import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.net.Address;
 import kvstore.net.Login;
 

@@ -12,7 +12,7 @@ import kvstore.cli.process.ProcessLoad;
 import kvstore.cluster.health.Health;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.NodeStatus;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.net.Address;
 import kvstore.net.Login;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 
 /** The JVM options of a local node, read from the argument files that the launchers pass to {@code kv node}. */
 final class NodeJvmOptions {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kvstore.cli.process.ProcessState;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 
 /** Starts nodes as detached processes that outlive this JVM. */
 public final class NodeProcesses {

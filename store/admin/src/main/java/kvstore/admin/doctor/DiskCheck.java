@@ -10,8 +10,8 @@ import java.util.Set;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Failures;
 import kvstore.io.Disk;
-import kvstore.io.OverwritingFileSystems;
-import kvstore.io.RemoteFileSystems;
+import kvstore.io.internal.OverwritingFileSystems;
+import kvstore.io.internal.RemoteFileSystems;
 
 /**
  * Checks the file system type, free space and fsync latency of a store's disk.

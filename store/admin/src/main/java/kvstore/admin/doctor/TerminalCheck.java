@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.terminal.Environment;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import kvstore.base.Reasons;
 import kvstore.cli.terminal.Environment.Terminals;
-import kvstore.io.OperatingSystem;
+import kvstore.io.internal.OperatingSystem;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
-import kvstore.io.ProductName;
+import kvstore.io.internal.ProductName;
 
 /** Extracts the identity and host names from a certificate. */
 public final class CertificateSubject {

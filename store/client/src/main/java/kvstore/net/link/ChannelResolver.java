@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.net.Address;
 import org.jspecify.annotations.Nullable;
 

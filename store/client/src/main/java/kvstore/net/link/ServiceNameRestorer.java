@@ -5,7 +5,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
-import kvstore.io.ProductName;
+import kvstore.io.internal.ProductName;
 import kvstore.net.v1.StoreGrpc;
 
 /**

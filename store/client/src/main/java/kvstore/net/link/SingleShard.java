@@ -8,8 +8,8 @@ import java.util.function.IntUnaryOperator;
 import kvstore.KeyRange;
 import kvstore.ReadSet;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
 

@@ -13,7 +13,7 @@ import java.net.SocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.net.Address;
 
 /** Installs TLS on an outgoing gRPC connection, using the certificates that are current when it connects. */

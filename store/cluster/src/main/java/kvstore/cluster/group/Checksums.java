@@ -13,7 +13,7 @@ import kvstore.cluster.state.ExtensionState;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.Checksum;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

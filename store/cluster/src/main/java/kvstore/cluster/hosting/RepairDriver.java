@@ -11,7 +11,7 @@ import kvstore.base.Reasons;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.v1.Damage;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import kvstore.cluster.hosting.HostedGroup;
-import kvstore.io.BackgroundThreads;
 import kvstore.io.Disk;
 import kvstore.io.FileIdentity;
+import kvstore.io.internal.BackgroundThreads;
 
 /**
  * Measures the size of a node's files. If the disk hangs, returns the last result instead of blocking.

@@ -20,7 +20,7 @@ import kvstore.cluster.ratis.RaftEcho;
 import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.LinkFault.Port;
 import kvstore.cluster.v1.Member;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -15,7 +15,7 @@ import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.net.Address;
 
 /** Queries the status of the nodes at given addresses. */

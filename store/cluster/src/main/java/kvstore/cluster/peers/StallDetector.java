@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 
 /**
  * Detects a snapshot transfer that has stalled while another node could send the snapshot.

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import kvstore.cluster.contacts.RetryDelay;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 

@@ -12,7 +12,7 @@ import kvstore.CorruptionException;
 import kvstore.consensus.LogPosition;
 import kvstore.consensus.NotAppliedException;
 import kvstore.consensus.StateMachine;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;

@@ -9,7 +9,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 
 /**
  * Abandons a vote request as soon as this member is no longer a candidate.

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
+import kvstore.internal.WriteBatchInternal;
 
 /**
  * A cache of ranges of stored keys that have no live entry, but are slow to scan because of tombstones or expired

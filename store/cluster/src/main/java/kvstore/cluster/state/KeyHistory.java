@@ -7,10 +7,10 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.cluster.v1.ChangedKeys;
 import kvstore.cluster.v1.Prepared;
 import kvstore.codec.OperationCursor;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.net.store.ChangeStamps;
 import kvstore.net.v1.Change;
 

@@ -10,7 +10,7 @@ import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.v1.Member;
-import kvstore.io.BackgroundThreads;
+import kvstore.io.internal.BackgroundThreads;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;

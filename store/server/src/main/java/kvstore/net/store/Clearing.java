@@ -5,7 +5,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.MessageSizes;
 

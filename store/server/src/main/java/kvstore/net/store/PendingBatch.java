@@ -20,9 +20,10 @@ import kvstore.Entry;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
-import kvstore.WriteBatchInternal;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.Operations;
+import kvstore.internal.ExpiryClock;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import kvstore.net.watches.RecentChanges.Made;
@@ -214,7 +215,7 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     private long lagMillis() {
         Operations encoded = WriteBatchInternal.operations(batch);
         if (encoded.assumedLag().isEmpty()) {
-            encoded.assumeLag(OptionalLong.of(store.clockLag().toMillis()));
+            encoded.assumeLag(OptionalLong.of(ExpiryClock.of(store).clockLag().toMillis()));
         }
         return encoded.assumedLag().getAsLong();
     }

@@ -16,7 +16,8 @@ import java.util.function.Function;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
-import kvstore.WriteBatchInternal;
+import kvstore.internal.ExpiryClock;
+import kvstore.internal.WriteBatchInternal;
 import kvstore.net.v1.Event;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Write;
@@ -73,7 +74,8 @@ public final class ServedChanges implements WatchedEntries {
 
     public ServedChanges(KeyValueStore store) {
         this.store = store;
-        this.revision = TimeUnit.MILLISECONDS.toMicros(store.monotonicTime().toEpochMilli());
+        this.revision = TimeUnit.MILLISECONDS.toMicros(
+                ExpiryClock.of(store).monotonicTime().toEpochMilli());
         this.group = "server-" + revision;
         this.versions = new EntryVersions(revision, EXACT_VERSIONS_BYTES);
     }

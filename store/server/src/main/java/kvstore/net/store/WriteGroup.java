@@ -8,6 +8,7 @@ import java.util.NavigableSet;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
+import kvstore.internal.ExpiryClock;
 import kvstore.net.link.Lease;
 import kvstore.net.link.Leases;
 import kvstore.net.link.MemoryBudget;
@@ -95,7 +96,8 @@ final class WriteGroup {
             check(write);
             boolean blind = WriteEvaluator.isBlind(write);
             if (expiryHold == null && (commit != null || !blind)) {
-                expiryHold = store.holdExpiry(0); // which deadlines the group depends on is not known yet
+                expiryHold =
+                        ExpiryClock.of(store).holdExpiry(0); // which deadlines the group depends on is not known yet
             }
             if (blind) {
                 return add(write, commit, null);
@@ -166,7 +168,10 @@ final class WriteGroup {
     }
 
     void write() throws IOException {
-        replaceExpiryHold(pending.validUntil() == Long.MAX_VALUE ? null : store.holdExpiry(pending.validUntil()));
+        replaceExpiryHold(
+                pending.validUntil() == Long.MAX_VALUE
+                        ? null
+                        : ExpiryClock.of(store).holdExpiry(pending.validUntil()));
         stamps.begin(changedKeys);
         try {
             store.write(pending.batch());

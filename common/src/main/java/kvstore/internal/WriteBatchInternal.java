@@ -1,23 +1,26 @@
-package kvstore;
+package kvstore.internal;
 
+import java.lang.invoke.VarHandle;
+import kvstore.KeyRange;
+import kvstore.Limits;
+import kvstore.WriteBatch;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
 
-/**
- * Access to the log encoding of a {@link WriteBatch}, for engines and replication. Applications should not use this
- * class: it may change in any release.
- */
+/** Access to the log encoding of a {@link WriteBatch}, for engines and replication. */
 public final class WriteBatchInternal {
+    private static final VarHandle OPERATIONS = PrivateFields.find(WriteBatch.class, "operations", Operations.class);
+
     private WriteBatchInternal() {}
 
     /** Returns a live view of the batch's operations in their log encoding. */
     public static Operations operations(WriteBatch batch) {
-        return batch.operations;
+        return (Operations) OPERATIONS.get(batch);
     }
 
     /** Returns whether the batch has a range deletion. */
     public static boolean hasRanges(WriteBatch batch) {
-        return batch.operations.hasRanges();
+        return operations(batch).hasRanges();
     }
 
     /** Returns the keys that an operation writes: its key, or the range that it deletes. */
@@ -32,8 +35,17 @@ public final class WriteBatchInternal {
     public static WriteBatch putStored(WriteBatch batch, byte[] key, byte[] stored) {
         Limits.checkKey(key);
         Limits.checkValue(stored);
-        batch.checkRoom((long) key.length + stored.length);
-        batch.operations.putStored(key, stored);
+        checkRoom(operations(batch), (long) key.length + stored.length);
+        operations(batch).putStored(key, stored);
         return batch;
+    }
+
+    /** Rejects an operation whose key and value would take the batch over {@link Limits#MAX_BATCH_BYTES}. */
+    public static void checkRoom(Operations operations, long payloadBytes) {
+        long bytes = operations.byteSize() + payloadBytes + Operations.MAX_OVERHEAD_BYTES;
+        if (bytes > Limits.MAX_BATCH_BYTES) {
+            throw new IllegalArgumentException(
+                    "a batch has at most " + Limits.MAX_BATCH_BYTES + " bytes (256 MiB): batchBytes=" + bytes);
+        }
     }
 }

@@ -1,4 +1,4 @@
-package kvstore;
+package kvstore.internal;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import kvstore.KeyRange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +25,10 @@ public final class KeyRangeSet {
         }
         KeyRange merged = range;
         for (KeyRange existing : overlapping(range)) {
-            ranges.remove(existing.start());
-            merged = merged.span(existing);
+            ranges.remove(KeyRanges.start(existing));
+            merged = KeyRanges.span(merged, existing);
         }
-        ranges.put(merged.start(), merged);
+        ranges.put(KeyRanges.start(merged), merged);
     }
 
     /** Returns whether a range of the set contains the key. */
@@ -49,15 +50,16 @@ public final class KeyRangeSet {
 
     /** Returns whether the set and the range have a key in common. */
     public boolean overlaps(KeyRange range) {
-        byte[] next = ranges.ceilingKey(range.start());
-        return !range.isEmpty() && (contains(range.start()) || (next != null && range.contains(next)));
+        byte[] next = ranges.ceilingKey(KeyRanges.start(range));
+        return !range.isEmpty() && (contains(KeyRanges.start(range)) || (next != null && range.contains(next)));
     }
 
     /** Returns the smallest range that contains the whole set. */
     public KeyRange span() {
         return ranges.isEmpty()
-                ? KeyRange.NONE
-                : ranges.firstEntry().getValue().span(ranges.lastEntry().getValue());
+                ? KeyRanges.NONE
+                : KeyRanges.span(
+                        ranges.firstEntry().getValue(), ranges.lastEntry().getValue());
     }
 
     /** Returns the parts of a range that are not in the set, in ascending order. */
@@ -65,9 +67,9 @@ public final class KeyRangeSet {
         List<KeyRange> gaps = new ArrayList<>();
         KeyRange rest = range;
         for (KeyRange covered : overlapping(range)) {
-            gaps.add(rest.intersection(KeyRange.of(null, covered.start())));
+            gaps.add(rest.intersection(KeyRange.of(null, KeyRanges.start(covered))));
             byte[] end = covered.to();
-            rest = rest.intersection(end == null ? KeyRange.NONE : KeyRange.of(end, null));
+            rest = rest.intersection(end == null ? KeyRanges.NONE : KeyRange.of(end, null));
         }
         gaps.add(rest);
         gaps.removeIf(KeyRange::isEmpty);
@@ -76,11 +78,11 @@ public final class KeyRangeSet {
 
     private List<KeyRange> overlapping(KeyRange range) {
         List<KeyRange> found = new ArrayList<>(0);
-        Map.Entry<byte[], KeyRange> lower = ranges.lowerEntry(range.start());
-        if (lower != null && lower.getValue().contains(range.start())) {
+        Map.Entry<byte[], KeyRange> lower = ranges.lowerEntry(KeyRanges.start(range));
+        if (lower != null && lower.getValue().contains(KeyRanges.start(range))) {
             found.add(lower.getValue());
         }
-        for (Map.Entry<byte[], KeyRange> next = ranges.ceilingEntry(range.start());
+        for (Map.Entry<byte[], KeyRange> next = ranges.ceilingEntry(KeyRanges.start(range));
                 next != null && range.contains(next.getKey());
                 next = ranges.higherEntry(next.getKey())) {
             found.add(next.getValue());

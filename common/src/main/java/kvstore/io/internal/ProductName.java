@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 /**
  * The product's name, as it appears in files, certificates and the protocol.

@@ -1,8 +1,10 @@
-package kvstore;
+package kvstore.internal;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kvstore.KeyRange;
+import kvstore.Limits;
 import kvstore.ReadSet.Read;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,7 @@ final class TransactionReads {
         }
         Map<KeyRange, Integer> entries = new LinkedHashMap<>();
         for (Read read : counted.values()) {
-            KeyRange scan = scanned.rangeOf(read.range().start());
+            KeyRange scan = scanned.rangeOf(KeyRanges.start(read.range()));
             entries.merge(scan == null ? read.range() : scan, read.entries(), Integer::sum);
         }
         scanned.ranges().forEach(range -> entries.putIfAbsent(range, 0));

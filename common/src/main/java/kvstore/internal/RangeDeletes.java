@@ -1,4 +1,4 @@
-package kvstore;
+package kvstore.internal;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -6,12 +6,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.Limits;
+import kvstore.ReadSet;
+import kvstore.Reader;
+import kvstore.Snapshot;
+import kvstore.StoreTransaction;
+import kvstore.WriteBatch;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
 
 /**
  * Range deletion by point deletes, for implementations of {@link KeyValueStore} that have no range tombstones.
- * Applications do not need it.
  */
 public final class RangeDeletes {
     /** Well below the write limit of a server or cluster. */
@@ -30,7 +38,7 @@ public final class RangeDeletes {
         WriteBatch batch = new WriteBatch();
         try (Cursor cursor = reader.scan(range)) {
             while (cursor.next()) {
-                if (batch.delete(cursor.key()).operations.byteSize() >= BATCH_BYTES) {
+                if (WriteBatchInternal.operations(batch.delete(cursor.key())).byteSize() >= BATCH_BYTES) {
                     writer.write(batch);
                     batch.clear();
                 }
@@ -58,7 +66,7 @@ public final class RangeDeletes {
         NavigableSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
         ReadSet allReads = withDeletedRanges(reads, batch, keys);
         WriteBatch expanded = new WriteBatch();
-        OperationCursor operation = new OperationCursor().reset(batch.operations);
+        OperationCursor operation = new OperationCursor().reset(WriteBatchInternal.operations(batch));
         while (operation.next()) {
             switch (operation.kind()) {
                 case PUT -> {
@@ -81,7 +89,7 @@ public final class RangeDeletes {
     private static ReadSet withDeletedRanges(ReadSet reads, WriteBatch batch, NavigableSet<byte[]> storedKeys)
             throws IOException {
         KeyRangeSet merged = new KeyRangeSet();
-        OperationCursor operation = new OperationCursor().reset(batch.operations);
+        OperationCursor operation = new OperationCursor().reset(WriteBatchInternal.operations(batch));
         while (operation.next()) {
             if (operation.kind() == Operations.Kind.DELETE_RANGE) {
                 merged.add(WriteBatchInternal.range(operation));
@@ -122,7 +130,9 @@ public final class RangeDeletes {
     }
 
     private static void deleteKeys(NavigableSet<byte[]> keys, KeyRange range, WriteBatch expanded) {
-        for (byte[] key = keys.ceiling(range.start()); key != null && range.contains(key); key = keys.higher(key)) {
+        for (byte[] key = keys.ceiling(KeyRanges.start(range));
+                key != null && range.contains(key);
+                key = keys.higher(key)) {
             expanded.delete(key);
             keys.remove(key);
         }

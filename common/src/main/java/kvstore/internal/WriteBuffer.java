@@ -1,4 +1,4 @@
-package kvstore;
+package kvstore.internal;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import kvstore.KeyRange;
+import kvstore.Limits;
+import kvstore.WriteBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +116,7 @@ final class WriteBuffer {
 
     private Map.@Nullable Entry<byte[], Write> first(KeyRange range, boolean descending) {
         if (!descending) {
-            return newest.ceilingEntry(range.start());
+            return newest.ceilingEntry(KeyRanges.start(range));
         }
         byte[] to = range.to();
         return to == null ? newest.lastEntry() : newest.lowerEntry(to);

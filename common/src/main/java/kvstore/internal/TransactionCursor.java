@@ -1,4 +1,4 @@
-package kvstore;
+package kvstore.internal;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import kvstore.WriteBuffer.Write;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.Snapshot;
+import kvstore.internal.WriteBuffer.Write;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,7 +159,7 @@ final class TransactionCursor implements Cursor {
             return KeyRange.all();
         }
         if (reached == null) {
-            return KeyRange.NONE;
+            return KeyRanges.NONE;
         }
         return descending
                 ? KeyRange.of(reached, null)

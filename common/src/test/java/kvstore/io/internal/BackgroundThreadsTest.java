@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

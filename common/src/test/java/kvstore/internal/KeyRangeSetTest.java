@@ -1,4 +1,4 @@
-package kvstore;
+package kvstore.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import kvstore.KeyRange;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 import java.io.IOException;
 import java.nio.file.Files;

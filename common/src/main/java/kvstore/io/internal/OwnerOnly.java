@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -19,12 +19,12 @@ public final class OwnerOnly {
     private OwnerOnly() {}
 
     /** Returns the attributes with which to create a file. */
-    static FileAttribute<?>[] file(Path file) {
+    public static FileAttribute<?>[] file(Path file) {
         return attributes(file, FILE);
     }
 
     /** Returns the attributes with which to create a directory. */
-    static FileAttribute<?>[] directory(Path directory) {
+    public static FileAttribute<?>[] directory(Path directory) {
         return attributes(directory, DIRECTORY);
     }
 

@@ -1,13 +1,18 @@
-package kvstore;
+package kvstore.internal;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import kvstore.ConflictException;
+import kvstore.KeyValueStore;
+import kvstore.Snapshot;
+import kvstore.StoreTransaction;
+import kvstore.TransactionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and retries transactions, for implementations of {@link KeyValueStore}. Applications do not need it. */
+/** Starts and retries transactions, for implementations of {@link KeyValueStore}. */
 public final class Transactions {
     private static final long MIN_BACKOFF_NANOS = 10_000;
     private static final long MAX_BACKOFF_NANOS = 100_000_000;
@@ -22,7 +27,7 @@ public final class Transactions {
 
     /** One attempt of an operation that can conflict. */
     @FunctionalInterface
-    interface Attempt<T extends @Nullable Object> {
+    public interface Attempt<T extends @Nullable Object> {
         T run(Duration remaining) throws IOException;
     }
 
@@ -37,7 +42,7 @@ public final class Transactions {
      * Retries an attempt after each conflict, with exponential backoff and full jitter. The backoff starts at the
      * duration of an attempt, which ranges from microseconds in an embedded store to milliseconds in a cluster.
      */
-    static <T extends @Nullable Object> T retry(Duration timeout, Attempt<T> attempt) throws IOException {
+    public static <T extends @Nullable Object> T retry(Duration timeout, Attempt<T> attempt) throws IOException {
         checkTimeout(timeout);
         long start = System.nanoTime();
         Duration remaining = timeout;

@@ -1,12 +1,13 @@
-package kvstore;
+package kvstore.internal;
 
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import kvstore.StoreOptions;
 
 /**
- * For engines: a memory budget shared by the memtables of several stores, like the write buffer manager of RocksDB.
+ * A memory budget shared by the memtables of several stores, like the write buffer manager of RocksDB.
  *
  * <p>A store may use as much memory as remains free (Choudhury, Hahne: Dynamic Queue Length Thresholds for
  * Shared-Memory Packet Switches, 1998). A single store thus gets half of the budget, so if its disk hangs, the other
@@ -17,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MemtableBudget {
     /** The active memtable and two frozen memtables. */
-    static final int MEMTABLES_PER_STORE = 3;
+    public static final int MEMTABLES_PER_STORE = 3;
 
     /** One sixteenth of the budget is guaranteed, in equal shares, to all stores, even if the rest is in use. */
     private static final int GUARANTEED_PART = 16;

@@ -1,10 +1,11 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
+import kvstore.io.AppendFile;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;

@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 public final class OperatingSystem {
     private OperatingSystem() {}
 
-    static boolean isLinux() {
+    public static boolean isLinux() {
         return "Linux".equals(System.getProperty("os.name"));
     }
 

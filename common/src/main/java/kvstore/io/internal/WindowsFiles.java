@@ -1,4 +1,4 @@
-package kvstore.io;
+package kvstore.io.internal;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import kvstore.io.AppendFile;
+import kvstore.io.Disk;
 
 /**
  * Implements the guarantees of {@link Disk} on Windows, hiding these restrictions from the engines:

@@ -1,4 +1,4 @@
-package kvstore;
+package kvstore.internal;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,7 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import kvstore.WriteBuffer.Write;
+import kvstore.Cursor;
+import kvstore.Entry;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.Limits;
+import kvstore.ReadSet;
+import kvstore.Reader;
+import kvstore.Snapshot;
+import kvstore.StoreTransaction;
+import kvstore.TransactionTimeoutException;
+import kvstore.internal.WriteBuffer.Write;
 import kvstore.io.Closing;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The transaction of every kind of store. Reads a snapshot, buffers the writes, and records the ranges that were read.
  * The store validates those ranges and applies the writes in {@link KeyValueStore#writeIf}.
  */
-final class BufferedTransaction implements StoreTransaction {
+public final class BufferedTransaction implements StoreTransaction {
     private final KeyValueStore store;
     private final Snapshot snapshot;
     private final Duration timeout;
@@ -130,7 +140,8 @@ final class BufferedTransaction implements StoreTransaction {
     }
 
     /** Runs the body of {@link KeyValueStore#transact}. If the body could commit, an exception would not roll back. */
-    static <T extends @Nullable Object> T runBody(Body<T> body, StoreTransaction transaction) throws IOException {
+    public static <T extends @Nullable Object> T runBody(Body<T> body, StoreTransaction transaction)
+            throws IOException {
         if (!(transaction instanceof BufferedTransaction buffered)) {
             return body.run(transaction);
         }
