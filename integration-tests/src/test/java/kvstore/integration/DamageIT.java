@@ -15,10 +15,10 @@ import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.PlantedBug;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.lab.damage.CorruptionKind;
-import kvstore.lab.damage.DamageLaboratory;
-import kvstore.lab.damage.DamageLimit;
-import kvstore.lab.damage.DamageReport;
-import kvstore.lab.damage.Verdict;
+import kvstore.lab.damage.CorruptionLaboratory;
+import kvstore.lab.damage.CorruptionOutcome;
+import kvstore.lab.damage.CorruptionReport;
+import kvstore.lab.damage.DetectionLimit;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -50,27 +50,27 @@ class DamageIT {
     /** Returns the engines to which the selected corruptions apply. */
     static Stream<Arguments> engines() throws IOException {
         Map<String, Arguments> engines = new LinkedHashMap<>();
-        Set<String> injured = new HashSet<>();
+        Set<String> corrupted = new HashSet<>();
         for (StorageEngine engine : StorageEngine.all()) {
             engines.put(engine.name(), Arguments.of(Named.of(engine.name(), engine)));
             if (!ONLY.isEmpty() && laboratory(engine).descriptions().anyMatch(each -> each.contains(ONLY))) {
-                injured.add(engine.name());
+                corrupted.add(engine.name());
             }
         }
         String what = "it is a part of a description such as 'lsm closed: CUT wal.log to 17 bytes'; the kinds are "
                 + Arrays.toString(CorruptionKind.values());
-        return CaseFilter.of(Setting.DAMAGE, engines, (text, engine) -> injured.contains(engine), what).stream();
+        return CaseFilter.of(Setting.DAMAGE, engines, (text, engine) -> corrupted.contains(engine), what).stream();
     }
 
-    private static DamageLaboratory laboratory(StorageEngine engine) {
-        return new DamageLaboratory(engine, SCALE, Setting.seed(), ONLY, INTERVAL);
+    private static CorruptionLaboratory laboratory(StorageEngine engine) {
+        return new CorruptionLaboratory(engine, SCALE, Setting.seed(), ONLY, INTERVAL);
     }
 
     @ParameterizedTest
     @MethodSource("engines")
     @DisplayName("P5: corruption is reported without changing a file, or affects no result; the exceptions are known")
     void damageIsNamedOrHarmless(StorageEngine engine) throws IOException {
-        DamageReport report = laboratory(engine).run();
+        CorruptionReport report = laboratory(engine).run();
 
         System.out.println(String.join(System.lineSeparator(), report.lines()));
         TestCommand command = TestCommand.of(getClass())
@@ -78,13 +78,15 @@ class DamageIT {
                 .with(Setting.DAMAGE, ONLY.isEmpty() ? engine.name() : ONLY);
         assertThat(report.broken())
                 .as(
-                        "P5: promises broken by %d injuries; seed %d; again: %s",
-                        report.count(Verdict.BROKEN), Setting.seed(), command)
+                        "P5: promises broken by %d corruptions; seed %d; again: %s",
+                        report.count(CorruptionOutcome.BROKEN), Setting.seed(), command)
                 .isEmpty();
         if (ONLY.isEmpty()) {
             assertThat(report.count(CorruptionKind.FLIPPED)).as("flips").isGreaterThan(100_000 / INTERVAL);
-            assertThat(report.count(Verdict.DETECTED)).as("detected").isGreaterThan(100_000 / INTERVAL);
-            assertThat(report.limits()).isSubsetOf(DamageLimit.values()).contains(DamageLimit.END_OF_A_KILLED_LOG);
+            assertThat(report.count(CorruptionOutcome.DETECTED)).as("detected").isGreaterThan(100_000 / INTERVAL);
+            assertThat(report.limits())
+                    .isSubsetOf(DetectionLimit.values())
+                    .contains(DetectionLimit.END_OF_A_KILLED_LOG);
         }
     }
 
@@ -98,16 +100,17 @@ class DamageIT {
         "another-table-taken, leveled, closed: SWAPPED_FILES, wrong answers"
     })
     @DisplayName("Self-test: an engine that returns corrupt data is detected")
-    void anEngineThatTakesDamageForDataIsFoundOut(String bug, String engine, String injuries, String why)
+    void anEngineThatTakesDamageForDataIsFoundOut(String bug, String engine, String corruptions, String why)
             throws IOException {
         StorageEngine planted = new BugInjector(SourceTree.find())
                 .plant(PlantedBug.named(bug).in(engine))
                 .get(0);
 
-        DamageReport report = new DamageLaboratory(planted, 1, Setting.seed(), engine + " " + injuries, 1).run();
+        CorruptionReport report =
+                new CorruptionLaboratory(planted, 1, Setting.seed(), engine + " " + corruptions, 1).run();
 
-        assertThat(report.count(Verdict.BROKEN)).as("broken promises").isPositive();
-        assertThat(report.broken()).isNotEmpty().allMatch(text -> text.startsWith(engine + " " + injuries));
+        assertThat(report.count(CorruptionOutcome.BROKEN)).as("broken promises").isPositive();
+        assertThat(report.broken()).isNotEmpty().allMatch(text -> text.startsWith(engine + " " + corruptions));
         assertThat(report.broken()).anyMatch(text -> text.contains(why));
     }
 }

@@ -13,8 +13,8 @@ import kvstore.lab.BrokenPromise;
 import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.PlantedBug;
 import kvstore.lab.bugs.SourceTree;
+import kvstore.lab.experiments.ExperimentResult;
 import kvstore.lab.experiments.SmallExperiment;
-import kvstore.lab.experiments.Verdict;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -76,7 +76,7 @@ class PlantedBugsIT {
     @DisplayName("each planted bug that violates this promise is detected by its experiment, in every affected engine:")
     void everyPlantedBugIsCaught(PlantedBug bug) throws IOException {
         for (StorageEngine engine : new BugInjector(SourceTree.find()).plant(bug)) {
-            Verdict verdict = bug.experiment().on(engine, Engines.seed());
+            ExperimentResult verdict = bug.experiment().on(engine, Engines.seed());
 
             assertThat(verdict.broken())
                     .as(
@@ -130,7 +130,7 @@ class PlantedBugsIT {
     @MethodSource("enginesAndExperiments")
     @DisplayName("the same experiments report no violation for the unmodified engines")
     void correctEngineRaisesNoAlarm(StorageEngine engine, SmallExperiment experiment) {
-        Verdict verdict = experiment.on(engine, Engines.seed());
+        ExperimentResult verdict = experiment.on(engine, Engines.seed());
 
         verdict.broken().ifPresent(broken -> {
             throw broken;

@@ -109,7 +109,7 @@ record SoakExperiment(String name, Trial trial) {
                 test(
                         "damage",
                         "integration.DamageIT",
-                        Map.of("flips among them", "flipped bits", "detected", "injuries detected and named")),
+                        Map.of("flips among them", "flipped bits", "detected", "corruptions detected and named")),
                 new SoakExperiment("hostile bytes", SoakExperiment::hostileBytes),
                 new SoakExperiment("simulated disk", SoakExperiment::simulatedDisk),
                 new SoakExperiment(

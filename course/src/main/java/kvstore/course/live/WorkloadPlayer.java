@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class WorkloadPlayer implements Closeable {
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SIZE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Maximum number of queued steps; more than keyboard auto-repeat produces in practice. */
     static final int MAX_STEPS = 1000;
@@ -33,7 +33,7 @@ final class WorkloadPlayer implements Closeable {
     private boolean closing;
     private boolean ended;
     private @Nullable String stopped;
-    private long nextLook;
+    private long nextSizeCheck;
 
     /** Written only by the workload thread. */
     private volatile long operations;
@@ -204,8 +204,8 @@ final class WorkloadPlayer implements Closeable {
         if (!slice.explained) {
             last = null;
         }
-        if (System.nanoTime() - nextLook >= 0) {
-            nextLook = System.nanoTime() + LOOK_NANOS;
+        if (System.nanoTime() - nextSizeCheck >= 0) {
+            nextSizeCheck = System.nanoTime() + SIZE_CHECK_NANOS;
             String reached = reached();
             if (reached != null) {
                 stop(reached);
@@ -214,12 +214,12 @@ final class WorkloadPlayer implements Closeable {
     }
 
     private @Nullable String reached() {
-        StoreSize weight = StoreSize.of(store.picture());
-        if (weight.bytes() >= bounds.bytes) {
-            return "the store has reached " + weight.words() + ", the most that a look inside may take";
+        StoreSize size = StoreSize.of(store.picture());
+        if (size.bytes() >= bounds.bytes) {
+            return "the store has reached " + size.words() + ", the limit that --max-size sets";
         }
-        if (weight.tables() >= bounds.tables) {
-            return "the store has " + weight.words() + ", and they get no fewer; begin a new store";
+        if (size.tables() >= bounds.tables) {
+            return "the store has " + size.words() + ", which compaction does not reduce; start a new store";
         }
         return null;
     }

@@ -33,7 +33,7 @@ final class EventReporter implements TestExecutionListener {
     /** Longer than the timeouts of 10 s, after which another thread may still wake the test. */
     private static final long DEADLOCK_MILLIS = 15_000;
 
-    private final PrintStream said;
+    private final PrintStream events;
     private final OutputTail output;
     private final long limitMillis;
     private final Thread tests;
@@ -57,8 +57,8 @@ final class EventReporter implements TestExecutionListener {
     private TestTimeout timeout;
     private boolean saidThatItIsLong;
 
-    EventReporter(PrintStream said, OutputTail output, long limitMillis, Thread tests) {
-        this.said = said;
+    EventReporter(PrintStream events, OutputTail output, long limitMillis, Thread tests) {
+        this.events = events;
         this.output = output;
         this.limitMillis = limitMillis;
         this.timeout = new TestTimeout(limitMillis);
@@ -234,7 +234,7 @@ final class EventReporter implements TestExecutionListener {
     }
 
     private void say(String line) {
-        said.println(line);
-        said.flush();
+        events.println(line);
+        events.flush();
     }
 }

@@ -46,13 +46,13 @@ public final class ForkedTests {
     private ForkedTests() {}
 
     public static void main(String[] args) throws IOException {
-        PrintStream said = System.out;
+        PrintStream events = System.out;
         long limitMillis = 0;
         Set<String> classes = new TreeSet<>();
         Map<String, Set<String>> methods = new HashMap<>();
         Set<String> skipped = new HashSet<>();
-        BufferedReader asked = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-        for (String line = asked.readLine(); line != null; line = asked.readLine()) {
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
             List<String> words = List.of(line.split(" ", 2));
             String what = words.get(1);
             switch (words.get(0)) {
@@ -64,7 +64,7 @@ public final class ForkedTests {
                     classes.add(type);
                     methods.computeIfAbsent(type, key -> new HashSet<>()).add(what);
                 }
-                default -> throw new IllegalArgumentException("asked for something unknown: line=" + line);
+                default -> throw new IllegalArgumentException("unknown request: line=" + line);
             }
         }
         // FirstDifference needs whole lists; FailureText abbreviates them afterwards.
@@ -73,16 +73,16 @@ public final class ForkedTests {
         PrintStream errors = System.err;
         System.setOut(new PrintStream(output, true, UTF_8));
         System.setErr(System.out);
-        EventReporter reporter = new EventReporter(said, output, limitMillis, Thread.currentThread());
+        EventReporter reporter = new EventReporter(events, output, limitMillis, Thread.currentThread());
         try {
             LauncherFactory.create().execute(request(classes, methods, skipped), reporter);
-            said.println("done");
+            events.println("done");
         } catch (OutOfMemoryError e) { // JUnit does not treat it as a test's failure
             reporter.heapExhausted(e);
         } finally {
             System.setErr(errors); // for a failure of JUnit itself
         }
-        said.flush();
+        events.flush();
         Runtime.getRuntime().halt(0); // do not wait for threads that tests have leaked
     }
 
@@ -91,12 +91,12 @@ public final class ForkedTests {
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(classes.stream().map(name -> selectClass(name)).toList())
                 .filters((PostDiscoveryFilter) descriptor -> FilterResult.includedIf(testOf(descriptor)
-                        .map(test -> isAskedFor(test, methods, skipped))
+                        .map(test -> isSelected(test, methods, skipped))
                         .orElse(true)))
                 .build();
     }
 
-    private static boolean isAskedFor(String test, Map<String, Set<String>> methods, Set<String> skipped) {
+    private static boolean isSelected(String test, Map<String, Set<String>> methods, Set<String> skipped) {
         Set<String> only = methods.get(test.substring(0, test.indexOf('#')));
         return !skipped.contains(test) && (only == null || only.contains(test));
     }

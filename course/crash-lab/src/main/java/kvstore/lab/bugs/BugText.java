@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import kvstore.StorageEngine;
-import kvstore.lab.experiments.Verdict;
+import kvstore.lab.experiments.ExperimentResult;
 
 /** Formats text reports on planted bugs: the list of all bugs, or the details of one. */
 public final class BugText {
@@ -48,7 +48,7 @@ public final class BugText {
         List<String> lines = new ArrayList<>();
         boolean foundEverywhere = true;
         for (StorageEngine engine : planting.plant(bug)) {
-            Verdict verdict = bug.experiment().on(engine, seed);
+            ExperimentResult verdict = bug.experiment().on(engine, seed);
             String where = engine.name() + ", " + bug.experiment().title() + ": "
                     + bug.experiment().description();
             lines.add(where);

@@ -3,8 +3,8 @@ package kvstore.lab.bugs;
 import java.util.List;
 import java.util.stream.Collectors;
 import kvstore.lab.Promise;
+import kvstore.lab.experiments.ExperimentResult;
 import kvstore.lab.experiments.SmallExperiment;
-import kvstore.lab.experiments.Verdict;
 
 /**
  * A deliberate bug in an engine, detected by an experiment.
@@ -56,7 +56,7 @@ public record PlantedBug(
      * Returns whether the verdict matches this bug's symptoms, as opposed to the modified store being broken in
      * general.
      */
-    public boolean explains(Verdict verdict) {
+    public boolean explains(ExperimentResult verdict) {
         return symptoms.fit(verdict);
     }
 

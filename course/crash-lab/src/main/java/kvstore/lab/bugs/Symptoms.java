@@ -3,7 +3,7 @@ package kvstore.lab.bugs;
 import java.util.EnumSet;
 import java.util.Set;
 import kvstore.lab.Promise;
-import kvstore.lab.experiments.Verdict;
+import kvstore.lab.experiments.ExperimentResult;
 
 /**
  * The failures that count as detecting a specific bug. The first violation observed need not be of the promise that the
@@ -38,7 +38,7 @@ record Symptoms(Set<Promise> promises, boolean failure) {
         return new Symptoms(promises, failure);
     }
 
-    boolean fit(Verdict verdict) {
+    boolean fit(ExperimentResult verdict) {
         return verdict.failedByItself()
                 ? failure
                 : verdict.broken()

@@ -3,7 +3,7 @@ package kvstore.lab.damage;
 import java.util.Set;
 
 /**
- * One corruption applied to a copy of a specimen.
+ * One corruption applied to a copy of a sample.
  *
  * @param files the names of the affected files
  * @param place a description of the location within them
@@ -14,8 +14,8 @@ record Corruption(CorruptionKind kind, Set<String> files, String place, Director
         files = Set.copyOf(files);
     }
 
-    static Corruption of(CorruptionKind kind, SampleStore specimen, String file, String place, byte[] bytes) {
-        return new Corruption(kind, Set.of(file), place, specimen.image().with(file, bytes));
+    static Corruption of(CorruptionKind kind, SampleStore sample, String file, String place, byte[] bytes) {
+        return new Corruption(kind, Set.of(file), place, sample.image().with(file, bytes));
     }
 
     @Override

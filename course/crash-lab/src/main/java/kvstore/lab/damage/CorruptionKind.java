@@ -1,6 +1,6 @@
 package kvstore.lab.damage;
 
-/** The kinds of corruption applied to a copy of a specimen. */
+/** The kinds of corruption applied to a copy of a sample. */
 public enum CorruptionKind {
     FLIPPED("one bit flipped"),
     CUT("file cut short"),

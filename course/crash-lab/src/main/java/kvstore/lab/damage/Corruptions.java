@@ -6,65 +6,64 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Generates all single corruptions of a specimen. The streams are lazy, because each element copies the files. */
+/** Generates all single corruptions of a sample. The streams are lazy, because each element copies the files. */
 final class Corruptions {
     private static final int[] PAGE_BYTES = {512, 4096};
     private static final int[] APPENDED_BYTES = {1, 2, 4, 16, 31, 32, 33, 64, 511, 512, 4096, 70_000};
 
     private Corruptions() {}
 
-    static Stream<Corruption> of(SampleStore specimen, long seed) {
-        Stream<Corruption> inFiles = specimen.image().names().stream()
+    static Stream<Corruption> of(SampleStore sample, long seed) {
+        Stream<Corruption> inFiles = sample.image().names().stream()
                 .flatMap(file -> Stream.of(
-                                flips(specimen, file),
-                                cuts(specimen, file),
-                                appends(specimen, file, seed),
+                                flips(sample, file),
+                                cuts(sample, file),
+                                appends(sample, file, seed),
                                 Arrays.stream(PAGE_BYTES)
                                         .boxed()
-                                        .flatMap(bytes -> new PageCorruptions(specimen, file, bytes).all()))
-                        .flatMap(injuries -> injuries));
-        return Stream.concat(inFiles, new FileCorruptions(specimen).all());
+                                        .flatMap(bytes -> new PageCorruptions(sample, file, bytes).all()))
+                        .flatMap(corruptions -> corruptions));
+        return Stream.concat(inFiles, new FileCorruptions(sample).all());
     }
 
     /** Flips each bit of the file in turn. */
-    private static Stream<Corruption> flips(SampleStore specimen, String file) {
-        byte[] sound = specimen.image().bytes(file);
+    private static Stream<Corruption> flips(SampleStore sample, String file) {
+        byte[] sound = sample.image().bytes(file);
         return IntStream.range(0, sound.length * Byte.SIZE).mapToObj(bit -> {
             byte[] bytes = sound.clone();
             bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
             String place = "offset " + bit / Byte.SIZE + " bit " + bit % Byte.SIZE;
-            return Corruption.of(CorruptionKind.FLIPPED, specimen, file, place, bytes);
+            return Corruption.of(CorruptionKind.FLIPPED, sample, file, place, bytes);
         });
     }
 
     /** Truncates the file to every shorter length, including zero. */
-    private static Stream<Corruption> cuts(SampleStore specimen, String file) {
-        byte[] sound = specimen.image().bytes(file);
+    private static Stream<Corruption> cuts(SampleStore sample, String file) {
+        byte[] sound = sample.image().bytes(file);
         return IntStream.range(0, sound.length)
                 .mapToObj(length -> Corruption.of(
-                        CorruptionKind.CUT, specimen, file, "to " + length + " bytes", Arrays.copyOf(sound, length)));
+                        CorruptionKind.CUT, sample, file, "to " + length + " bytes", Arrays.copyOf(sound, length)));
     }
 
     /** Appends zeros, random bytes, or a second copy of the file. */
-    private static Stream<Corruption> appends(SampleStore specimen, String file, long seed) {
-        byte[] sound = specimen.image().bytes(file);
+    private static Stream<Corruption> appends(SampleStore sample, String file, long seed) {
+        byte[] sound = sample.image().bytes(file);
         Stream<Corruption> zeros = Arrays.stream(APPENDED_BYTES)
                 .mapToObj(count ->
-                        appended(specimen, file, String.format(Locale.ROOT, "%d zeros", count), new byte[count]));
+                        appended(sample, file, String.format(Locale.ROOT, "%d zeros", count), new byte[count]));
         Stream<Corruption> noise = Arrays.stream(APPENDED_BYTES).mapToObj(count -> {
             byte[] bytes = new byte[count];
             new Random(seed + count).nextBytes(bytes);
-            return appended(
-                    specimen, file, String.format(Locale.ROOT, "%d random bytes of seed %d", count, seed), bytes);
+            return appended(sample, file, String.format(Locale.ROOT, "%d random bytes of seed %d", count, seed), bytes);
         });
-        return Stream.of(zeros, noise, Stream.of(appended(specimen, file, "the file itself", sound)))
-                .flatMap(injuries -> injuries);
+        return Stream.of(zeros, noise, Stream.of(appended(sample, file, "the file itself", sound)))
+                .flatMap(corruptions -> corruptions);
     }
 
-    private static Corruption appended(SampleStore specimen, String file, String what, byte[] more) {
-        byte[] sound = specimen.image().bytes(file);
+    private static Corruption appended(SampleStore sample, String file, String what, byte[] more) {
+        byte[] sound = sample.image().bytes(file);
         byte[] bytes = Arrays.copyOf(sound, sound.length + more.length);
         System.arraycopy(more, 0, bytes, sound.length, more.length);
-        return Corruption.of(CorruptionKind.APPENDED, specimen, file, what, bytes);
+        return Corruption.of(CorruptionKind.APPENDED, sample, file, what, bytes);
     }
 }

@@ -7,26 +7,26 @@ import java.util.stream.Stream;
 
 /** Whole-file corruptions, as caused by operators or backups: removed, swapped, overwritten and stale files. */
 final class FileCorruptions {
-    private final SampleStore specimen;
+    private final SampleStore sample;
     private final DirectoryImage image;
-    private final List<Corruption> injuries = new ArrayList<>();
+    private final List<Corruption> corruptions = new ArrayList<>();
 
-    FileCorruptions(SampleStore specimen) {
-        this.specimen = specimen;
-        this.image = specimen.image();
+    FileCorruptions(SampleStore sample) {
+        this.sample = sample;
+        this.image = sample.image();
     }
 
     Stream<Corruption> all() {
         for (String file : image.names()) {
-            injuries.add(new Corruption(CorruptionKind.REMOVED, Set.of(file), "", image.without(file)));
+            corruptions.add(new Corruption(CorruptionKind.REMOVED, Set.of(file), "", image.without(file)));
             for (String other : image.names()) {
                 pair(file, other);
             }
-            for (int i = 0; i < specimen.stale().size(); i++) {
+            for (int i = 0; i < sample.stale().size(); i++) {
                 old(file, i);
             }
         }
-        return injuries.stream();
+        return corruptions.stream();
     }
 
     private void pair(String file, String other) {
@@ -34,18 +34,18 @@ final class FileCorruptions {
             return;
         }
         byte[] bytes = image.bytes(other);
-        injuries.add(new Corruption(
+        corruptions.add(new Corruption(
                 CorruptionKind.COPIED, Set.of(file), "has the bytes of " + other, image.with(file, bytes)));
         if (file.compareTo(other) < 0) {
             DirectoryImage swapped = image.with(file, bytes).with(other, image.bytes(file));
-            injuries.add(new Corruption(CorruptionKind.SWAPPED_FILES, Set.of(file, other), "", swapped));
+            corruptions.add(new Corruption(CorruptionKind.SWAPPED_FILES, Set.of(file, other), "", swapped));
         }
     }
 
     private void old(String file, int copy) {
-        DirectoryImage stale = specimen.stale().get(copy);
+        DirectoryImage stale = sample.stale().get(copy);
         if (stale.has(file) && !stale.sameFile(file, image)) {
-            injuries.add(new Corruption(
+            corruptions.add(new Corruption(
                     CorruptionKind.STALE, Set.of(file), "copy " + copy, image.with(file, stale.bytes(file))));
         }
     }

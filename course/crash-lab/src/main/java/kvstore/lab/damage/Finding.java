@@ -5,19 +5,19 @@ import java.util.Optional;
 /**
  * The result of examining one corrupted store.
  *
- * @param limit the limit encountered, if the verdict is {@link Verdict#LIMIT}
- * @param why an explanation, if the verdict is {@link Verdict#BROKEN}
+ * @param limit the limit encountered, if the outcome is {@link CorruptionOutcome#LIMIT}
+ * @param why an explanation, if the outcome is {@link CorruptionOutcome#BROKEN}
  */
-record Finding(Verdict verdict, Optional<DamageLimit> limit, String why) {
-    static Finding of(Verdict verdict) {
-        return new Finding(verdict, Optional.empty(), "");
+record Finding(CorruptionOutcome outcome, Optional<DetectionLimit> limit, String why) {
+    static Finding of(CorruptionOutcome outcome) {
+        return new Finding(outcome, Optional.empty(), "");
     }
 
-    static Finding limit(DamageLimit limit) {
-        return new Finding(Verdict.LIMIT, Optional.of(limit), "");
+    static Finding limit(DetectionLimit limit) {
+        return new Finding(CorruptionOutcome.LIMIT, Optional.of(limit), "");
     }
 
     static Finding broken(String why) {
-        return new Finding(Verdict.BROKEN, Optional.empty(), why);
+        return new Finding(CorruptionOutcome.BROKEN, Optional.empty(), why);
     }
 }

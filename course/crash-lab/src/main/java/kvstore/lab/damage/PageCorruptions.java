@@ -8,17 +8,17 @@ import java.util.stream.Stream;
 
 /** Page-level corruptions of a file, as caused by a faulty disk. The last page may be partial. */
 final class PageCorruptions {
-    private final SampleStore specimen;
+    private final SampleStore sample;
     private final String file;
     private final int pageBytes;
     private final byte[] sound;
     private final int pages;
 
-    PageCorruptions(SampleStore specimen, String file, int pageBytes) {
-        this.specimen = specimen;
+    PageCorruptions(SampleStore sample, String file, int pageBytes) {
+        this.sample = sample;
         this.file = file;
         this.pageBytes = pageBytes;
-        this.sound = specimen.image().bytes(file);
+        this.sound = sample.image().bytes(file);
         this.pages = (sound.length + pageBytes - 1) / pageBytes;
     }
 
@@ -30,9 +30,9 @@ final class PageCorruptions {
         byte[] zeroed = sound.clone();
         Arrays.fill(zeroed, start(page), end(page), (byte) 0);
         return Stream.of(
-                injury(CorruptionKind.ZEROED, page, page, zeroed),
-                injury(CorruptionKind.INSERTED, page, page, joined(page, 2)),
-                injury(CorruptionKind.DROPPED, page, page, joined(page, 0)));
+                corruption(CorruptionKind.ZEROED, page, page, zeroed),
+                corruption(CorruptionKind.INSERTED, page, page, joined(page, 2)),
+                corruption(CorruptionKind.DROPPED, page, page, joined(page, 0)));
     }
 
     private Stream<Corruption> withOthers(int page) {
@@ -40,9 +40,9 @@ final class PageCorruptions {
                 .filter(other -> other != page)
                 .boxed()
                 .flatMap(other -> Stream.concat(
-                        Stream.of(injury(CorruptionKind.OVERWRITTEN, page, other, overwritten(page, other))),
+                        Stream.of(corruption(CorruptionKind.OVERWRITTEN, page, other, overwritten(page, other))),
                         other > page
-                                ? Stream.of(injury(CorruptionKind.SWAPPED_PAGES, page, other, swapped(page, other)))
+                                ? Stream.of(corruption(CorruptionKind.SWAPPED_PAGES, page, other, swapped(page, other)))
                                 : Stream.of()));
     }
 
@@ -80,9 +80,9 @@ final class PageCorruptions {
         return Math.min(start(page) + pageBytes, sound.length);
     }
 
-    private Corruption injury(CorruptionKind kind, int page, int other, byte[] bytes) {
+    private Corruption corruption(CorruptionKind kind, int page, int other, byte[] bytes) {
         String place = String.format(Locale.ROOT, "page %d of %d bytes", page, pageBytes)
                 + (other == page ? "" : ", page " + other);
-        return Corruption.of(kind, specimen, file, place, bytes);
+        return Corruption.of(kind, sample, file, place, bytes);
     }
 }

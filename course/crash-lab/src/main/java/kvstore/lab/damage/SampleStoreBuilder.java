@@ -50,8 +50,8 @@ final class SampleStoreBuilder {
         return this;
     }
 
-    /** Returns the specimen as of the last close. */
-    SampleStore specimen(String name) throws IOException {
+    /** Returns the sample as of the last close. */
+    SampleStore sample(String name) throws IOException {
         List<DirectoryImage> older = stale.subList(0, stale.size() - 1);
         return new SampleStore(engine, name, DirectoryImage.of(disk), older, history, newest(), newest(), newest());
     }

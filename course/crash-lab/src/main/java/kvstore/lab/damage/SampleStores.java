@@ -34,7 +34,7 @@ final class SampleStores {
                     store.commit(open, 1, 7);
                     store.commit(open, 8);
                 })
-                .specimen("closed");
+                .sample("closed");
     }
 
     /** The process is killed with every commit fsynced. */
@@ -71,7 +71,7 @@ final class SampleStores {
                     store.commitEach(open, 3, 8);
                 })
                 .closed(open -> store.commitEach(open, 6, 12))
-                .specimen("paged");
+                .sample("paged");
     }
 
     /** Tables on two levels, the deeper ones written by compactions, and manifest edits that removed tables. */
@@ -96,7 +96,7 @@ final class SampleStores {
                     store.commit(open, 0, 7, 13);
                     open.flush();
                 })
-                .specimen("compacted");
+                .sample("compacted");
     }
 
     private static SampleStoreBuilder twoFlushes(SampleStoreBuilder store) throws IOException {

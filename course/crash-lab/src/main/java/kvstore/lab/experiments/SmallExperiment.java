@@ -79,7 +79,7 @@ public enum SmallExperiment {
     }
 
     /** Runs the experiment on an engine, stopping at the first violation. */
-    public Verdict on(StorageEngine engine, long seed) {
+    public ExperimentResult on(StorageEngine engine, long seed) {
         long started = System.nanoTime();
         CheckCounts tally = new CheckCounts();
         Optional<BrokenPromise> broken = Optional.empty();
@@ -93,6 +93,7 @@ public enum SmallExperiment {
             broken = Optional.of(
                     new BrokenPromise(Promise.P13, "an operation failed though nothing had gone wrong: " + e, e));
         }
-        return new Verdict(broken, failedByItself, tally.count(), Duration.ofNanos(System.nanoTime() - started));
+        return new ExperimentResult(
+                broken, failedByItself, tally.count(), Duration.ofNanos(System.nanoTime() - started));
     }
 }

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 import kvstore.lab.BrokenPromise;
 import kvstore.lab.Promise;
+import kvstore.lab.experiments.ExperimentResult;
 import kvstore.lab.experiments.SmallExperiment;
-import kvstore.lab.experiments.Verdict;
 import org.junit.jupiter.api.Test;
 
 class BugFileTest {
@@ -37,7 +37,7 @@ class BugFileTest {
         assertThat(plain.explains(seen(Promise.P1, false))).isTrue();
         assertThat(plain.explains(seen(Promise.P8, false))).isFalse();
         assertThat(plain.explains(seen(Promise.P1, true))).as("by a failure").isFalse();
-        assertThat(plain.explains(new Verdict(Optional.empty(), false, 1, Duration.ZERO)))
+        assertThat(plain.explains(new ExperimentResult(Optional.empty(), false, 1, Duration.ZERO)))
                 .as("not at all")
                 .isFalse();
         assertThat(more.explains(seen(Promise.P8, false))).isTrue();
@@ -62,8 +62,8 @@ class BugFileTest {
         return (PlantedBug) BugFile.parse("forgetful", text);
     }
 
-    private static Verdict seen(Promise promise, boolean failedByItself) {
-        return new Verdict(Optional.of(new BrokenPromise(promise, "seen")), failedByItself, 1, Duration.ZERO);
+    private static ExperimentResult seen(Promise promise, boolean failedByItself) {
+        return new ExperimentResult(Optional.of(new BrokenPromise(promise, "seen")), failedByItself, 1, Duration.ZERO);
     }
 
     @Test

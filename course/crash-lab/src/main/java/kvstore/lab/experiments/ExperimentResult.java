@@ -12,4 +12,4 @@ import kvstore.lab.BrokenPromise;
  *     failed check
  * @param tried the number of cases checked
  */
-public record Verdict(Optional<BrokenPromise> broken, boolean failedByItself, long tried, Duration took) {}
+public record ExperimentResult(Optional<BrokenPromise> broken, boolean failedByItself, long tried, Duration took) {}

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import kvstore.StorageEngine;
 
 /** Applies every kind of corruption to an engine's sample stores and classifies the result of each. */
-public final class DamageLaboratory {
+public final class CorruptionLaboratory {
     private final StorageEngine engine;
     private final int scale;
     private final long seed;
@@ -20,7 +20,7 @@ public final class DamageLaboratory {
      * @param only restricts the run to corruptions whose description contains this text; empty for all
      * @param interval examines every n-th corruption only; the seed determines the first
      */
-    public DamageLaboratory(StorageEngine engine, int scale, long seed, String only, int interval) {
+    public CorruptionLaboratory(StorageEngine engine, int scale, long seed, String only, int interval) {
         this.engine = engine;
         this.scale = scale;
         this.seed = seed;
@@ -28,17 +28,17 @@ public final class DamageLaboratory {
         this.interval = interval;
     }
 
-    public DamageReport run() throws IOException {
-        DamageReport report = new DamageReport();
+    public CorruptionReport run() throws IOException {
+        CorruptionReport report = new CorruptionReport();
         long[] passed = {seed};
-        for (SampleStore specimen : new SampleStores(engine, scale).all()) {
-            DamageCheck examination = new DamageCheck(specimen);
+        for (SampleStore sample : new SampleStores(engine, scale).all()) {
+            CorruptionCheck examination = new CorruptionCheck(sample);
             // Uses forEach: an iterator over nested streams would buffer all corrupted copies at once.
-            Corruptions.of(specimen, seed)
-                    .filter(injury ->
-                            only.isEmpty() || describe(specimen, injury).contains(only))
-                    .filter(injury -> passed[0]++ % interval == 0)
-                    .forEach(injury -> report.add(specimen, injury, examine(examination, injury)));
+            Corruptions.of(sample, seed)
+                    .filter(corruption ->
+                            only.isEmpty() || describe(sample, corruption).contains(only))
+                    .filter(corruption -> passed[0]++ % interval == 0)
+                    .forEach(corruption -> report.add(sample, corruption, examine(examination, corruption)));
         }
         return report;
     }
@@ -47,16 +47,17 @@ public final class DamageLaboratory {
     public Stream<String> descriptions() throws IOException {
         return new SampleStores(engine, scale)
                 .all().stream()
-                        .flatMap(specimen -> Corruptions.of(specimen, seed).map(injury -> describe(specimen, injury)));
+                        .flatMap(
+                                sample -> Corruptions.of(sample, seed).map(corruption -> describe(sample, corruption)));
     }
 
-    private static String describe(SampleStore specimen, Corruption injury) {
-        return specimen + ": " + injury;
+    private static String describe(SampleStore sample, Corruption corruption) {
+        return sample + ": " + corruption;
     }
 
-    private static Finding examine(DamageCheck examination, Corruption injury) {
+    private static Finding examine(CorruptionCheck examination, Corruption corruption) {
         try {
-            return examination.of(injury);
+            return examination.of(corruption);
         } catch (IOException e) {
             return Finding.broken("damage must be reported as such, and not as " + e);
         }
