@@ -2,22 +2,54 @@ package kvstore;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import kvstore.explain.Trace;
+import kvstore.internal.RangeDeletes;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards calls to another store. Subclasses override some of them.
  *
- * <p>{@link #writeIf} and {@link #deleteRange} are not forwarded, because they would bypass a subclass that intercepts
- * {@link #write}. A subclass supports transactions by overriding {@code writeIf}.
+ * <p><b>Intercepting writes.</b> {@link #put}, {@link #delete} and {@link #write} are forwarded independently, so
+ * overriding one does not affect the others. A batch or a transaction never calls {@code put} or {@code delete}.
+ *
+ * <p>A subclass that overrides {@link #write(WriteBatch)} expects to see every batch, so none bypasses it. Range
+ * deletions and puts with a TTL go through that method, and are as atomic as in the decorated store. Transactions commit
+ * through {@link #writeIf}, which such a subclass must override too.
  */
 public abstract class ForwardingStore implements KeyValueStore {
     protected final KeyValueStore store;
 
+    /** Found on first use, by any thread. */
+    private @Nullable Intercepted intercepted;
+
+    /** What the subclass sees by overriding methods. */
+    private record Intercepted(boolean batches, boolean commits, boolean snapshots) {}
+
     protected ForwardingStore(KeyValueStore store) {
         this.store = store;
+    }
+
+    private Intercepted intercepted() {
+        Intercepted found = intercepted;
+        if (found == null) {
+            found = new Intercepted(
+                    overrides("write", WriteBatch.class),
+                    overrides("writeIf", ReadSet.class, WriteBatch.class),
+                    overrides("snapshot"));
+            intercepted = found;
+        }
+        return found;
+    }
+
+    private boolean overrides(String method, Class<?>... parameters) {
+        try {
+            return getClass().getMethod(method, parameters).getDeclaringClass() != ForwardingStore.class;
+        } catch (NoSuchMethodException e) {
+            throw new LinkageError("a method of KeyValueStore has been renamed: " + method, e);
+        }
     }
 
     @Override
@@ -73,6 +105,39 @@ public abstract class ForwardingStore implements KeyValueStore {
     @Override
     public void write(WriteBatch batch, @Nullable Trace trace) throws IOException {
         store.write(batch, trace);
+    }
+
+    @Override
+    public void deleteRange(KeyRange range) throws IOException {
+        if (!intercepted().batches()) {
+            store.deleteRange(range);
+        } else if (RangeDeletes.areAtomicIn(store)) {
+            write(new WriteBatch().deleteRange(range));
+        } else {
+            KeyValueStore.super.deleteRange(range);
+        }
+    }
+
+    /** Begins a transaction that reads from this store's {@link #snapshot}, and commits through its {@link #writeIf}. */
+    @Override
+    public StoreTransaction beginTransaction(Duration timeout) throws IOException {
+        return intercepted().batches()
+                        || intercepted().commits()
+                        || intercepted().snapshots()
+                ? KeyValueStore.super.beginTransaction(timeout)
+                : store.beginTransaction(timeout);
+    }
+
+    /** @throws UnsupportedOperationException if the subclass overrides {@link #write(WriteBatch)}, but not this method */
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        if (intercepted().batches() && !intercepted().commits()) {
+            throw new UnsupportedOperationException(
+                    "a transaction would bypass this store's write(WriteBatch); override"
+                            + " writeIf too, and call super.writeIf: class="
+                            + getClass().getName());
+        }
+        store.writeIf(reads, batch);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package kvstore;
 
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
+import kvstore.io.sim.SimulatedDisk;
 import kvstore.watch.StoreListener;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +79,14 @@ public final class StoreOptions {
      */
     public static StoreOptions defaults() {
         return DEFAULTS;
+    }
+
+    /**
+     * The {@linkplain #defaults defaults} with a new, empty file system on the heap, for unit tests. A store that is
+     * opened with these options touches no real file, and keeps its data when it is reopened with them.
+     */
+    public static StoreOptions inMemory() {
+        return DEFAULTS.withDisk(SimulatedDisk.withoutHistory());
     }
 
     /**
@@ -161,6 +171,14 @@ public final class StoreOptions {
     /** The clocks used for TTL expiry. Defaults to the system clocks; tests use controllable ones. */
     public StoreOptions withTimeSource(TimeSource timeSource) {
         return with(draft -> draft.timeSource = Objects.requireNonNull(timeSource, "timeSource"));
+    }
+
+    /**
+     * Expires keys by the given clock, so that a test can advance it instead of sleeping. Every step forward counts as
+     * elapsed time, so in production, keep the default, which ignores steps of the system clock.
+     */
+    public StoreOptions withClock(InstantSource clock) {
+        return withTimeSource(new InstantTimeSource(Objects.requireNonNull(clock, "clock")));
     }
 
     public Durability durability() {

@@ -10,18 +10,21 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ForwardingStoreTest {
-    /** These must use the forwarding store's own methods, so that they cannot bypass a subclass's {@code write}. */
-    private static final Set<String> NOT_FORWARDED = Set.of("deleteRange", "transact", "beginTransaction", "writeIf");
+    /** These are built from the forwarding store's other methods. */
+    private static final Set<String> NOT_FORWARDED = Set.of("transact", "getAll");
 
     @Test
-    void everyCallIsForwardedUnlessItWouldBypassWrite() throws NoSuchMethodException {
+    void everyCallIsForwardedUnlessItIsBuiltFromOthers() throws NoSuchMethodException {
         Method viaBatch = KeyValueStore.class.getMethod("put", byte[].class, byte[].class, Duration.class);
+        Method withoutTimeout = KeyValueStore.class.getMethod("beginTransaction");
         List<Method> forwarded = List.of(ForwardingStore.class.getDeclaredMethods());
 
         for (Method call : KeyValueStore.class.getMethods()) {
             assertThat(forwarded.stream().anyMatch(method -> isSame(method, call)))
                     .as("whether it forwards %s", call)
-                    .isEqualTo(!call.equals(viaBatch) && !NOT_FORWARDED.contains(call.getName()));
+                    .isEqualTo(!call.equals(viaBatch)
+                            && !call.equals(withoutTimeout)
+                            && !NOT_FORWARDED.contains(call.getName()));
         }
     }
 

@@ -1,6 +1,5 @@
 package kvstore.internal;
 
-import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.time.Instant;
 import kvstore.ForwardingStore;
@@ -15,10 +14,7 @@ import kvstore.KeyValueStore;
 public interface ExpiryClock {
     /** Returns the clock of a store, looking through any {@link ForwardingStore}. */
     static ExpiryClock of(KeyValueStore store) {
-        if (store instanceof ForwardingStore decorator) {
-            return of((KeyValueStore) Unadjusted.DECORATED.get(decorator));
-        }
-        return store instanceof ExpiryClock clock ? clock : new Unadjusted(store);
+        return Decorators.innermost(store) instanceof ExpiryClock clock ? clock : new Unadjusted(store);
     }
 
     /**
@@ -45,9 +41,6 @@ public interface ExpiryClock {
 
     /** The clock of a store that neither detects clock steps nor holds expiry. */
     record Unadjusted(KeyValueStore store) implements ExpiryClock {
-        private static final VarHandle DECORATED =
-                PrivateFields.find(ForwardingStore.class, "store", KeyValueStore.class);
-
         @Override
         public Duration clockLag() {
             return Duration.ZERO;

@@ -33,6 +33,16 @@ public final class RangeDeletes {
         void write(WriteBatch batch) throws IOException;
     }
 
+    /** A store that may have range tombstones. */
+    public interface Tombstones {
+        boolean hasRangeTombstones();
+    }
+
+    /** Returns whether the store deletes a range of any size atomically. */
+    public static boolean areAtomicIn(KeyValueStore store) {
+        return Decorators.innermost(store) instanceof Tombstones engine && engine.hasRangeTombstones();
+    }
+
     /** Deletes the keys that a scan finds, in small batches and ascending order. Not atomic. */
     public static void deleteInBatches(Reader reader, KeyRange range, Writer writer) throws IOException {
         WriteBatch batch = new WriteBatch();

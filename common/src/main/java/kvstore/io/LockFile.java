@@ -2,6 +2,7 @@ package kvstore.io;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -68,7 +69,7 @@ final class LockFile implements Closeable {
             locked.write(thisProcess() + "\n");
             if (!locked.lock.isValid()) {
                 locked.release();
-                throw new IOException("interrupted while locking " + file);
+                throw new InterruptedIOException("interrupted while locking " + file);
             }
             return locked;
         } finally {

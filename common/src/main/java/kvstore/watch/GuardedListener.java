@@ -1,11 +1,10 @@
 package kvstore.watch;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import kvstore.io.internal.EngineLog;
 
 /** Catches and logs a listener's exceptions, which the store would otherwise treat as its own failure and stop. */
 record GuardedListener(StoreListener listener) implements StoreListener {
-    private static final Logger LOG = LoggerFactory.getLogger(GuardedListener.class);
+    private static final EngineLog LOG = new EngineLog(GuardedListener.class);
 
     @Override
     public void happened(StoreEvent event) {

@@ -63,7 +63,8 @@ record ResourceUse(List<String> openFiles, List<String> mappings, Set<Thread> th
         before.mappings.forEach(line -> left.remove("mapping: " + line));
         Set<String> names = new TreeSet<>();
         for (Thread thread : threads) {
-            if (!before.threads.contains(thread)) {
+            // All stores share the thread of the LeakDetector, which lives as long as its class.
+            if (!before.threads.contains(thread) && !thread.getName().startsWith("Cleaner-")) {
                 thread.join(millis);
                 if (thread.isAlive()) {
                     names.add("thread: " + thread);

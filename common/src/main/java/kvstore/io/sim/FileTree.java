@@ -136,8 +136,19 @@ final class FileTree {
 
     /** Returns the total size of all files that have a name. */
     long usedBytes() {
+        return named().stream().mapToLong(file -> body(file).length()).sum();
+    }
+
+    /** Frees the contents of the files that have no name and are not open. */
+    void dropUnnamed(List<Long> open) {
+        Set<Long> used = named();
+        used.addAll(open);
+        bodies.keySet().retainAll(used);
+    }
+
+    private Set<Long> named() {
         Set<Long> named = new HashSet<>();
         directories.values().forEach(names -> named.addAll(names.values()));
-        return named.stream().mapToLong(file -> body(file).length()).sum();
+        return named;
     }
 }

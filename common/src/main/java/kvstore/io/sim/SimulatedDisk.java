@@ -49,6 +49,7 @@ public final class SimulatedDisk implements Disk {
     private final List<DiskOperation> operations;
     private final Set<Path> locked = new HashSet<>();
     private final PlannedFaults faults = new PlannedFaults();
+    private boolean recording = true;
     private long nextFile;
     private long limitBytes = Long.MAX_VALUE;
 
@@ -61,6 +62,13 @@ public final class SimulatedDisk implements Disk {
     /** Creates an empty disk. */
     public SimulatedDisk() {
         this(FileTree.empty(Path.of("").toAbsolutePath().getRoot()));
+    }
+
+    /** Creates an empty disk that cannot simulate crashes, and so needs memory only for the files that exist. */
+    public static Disk withoutHistory() {
+        SimulatedDisk disk = new SimulatedDisk();
+        disk.recording = false;
+        return disk;
     }
 
     /** Creates a disk whose durable contents are the given tree. */
@@ -395,8 +403,12 @@ public final class SimulatedDisk implements Disk {
     }
 
     private void record(DiskOperation operation) {
-        operations.add(operation);
         operation.applyTo(now, SurvivingData.WHOLE);
+        if (recording) {
+            operations.add(operation);
+        } else if (operation instanceof DiskOperation.Delete || operation instanceof DiskOperation.Rename) {
+            now.dropUnnamed(open);
+        }
     }
 
     private long requireFile(Path path) throws IOException {

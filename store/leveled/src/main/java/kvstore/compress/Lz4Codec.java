@@ -2,15 +2,9 @@ package kvstore.compress;
 
 import java.util.zip.DataFormatException;
 import kvstore.Compression;
-import net.jpountz.lz4.LZ4Compressor;
-import net.jpountz.lz4.LZ4Exception;
-import net.jpountz.lz4.LZ4Factory;
-import net.jpountz.lz4.LZ4SafeDecompressor;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The LZ4 block format with the fast compressor. Works on every platform, because the library falls back to a pure Java
- * implementation if it has no native one.
- */
+/** The LZ4 block format. Uses the native library if the JVM allows that, and otherwise {@link JavaLz4}. */
 final class Lz4Codec implements BlockCodec {
     static final int ID = 1;
     static final Lz4Codec INSTANCE = new Lz4Codec();
@@ -40,19 +34,19 @@ final class Lz4Codec implements BlockCodec {
 
     @Override
     public int compress(byte[] source, int offset, int length, byte[] target, int targetOffset) {
-        return Library.COMPRESSOR.compress(source, offset, length, target, targetOffset, maxCompressedBytes(length));
+        NativeLz4 library = Library.NATIVE;
+        return library == null
+                ? JavaLz4.compress(source, offset, length, target, targetOffset)
+                : library.compress(source, offset, length, target, targetOffset, maxCompressedBytes(length));
     }
 
     @Override
     public void decompress(byte[] source, int offset, int length, byte[] target, int targetOffset, int rawLength)
             throws DataFormatException {
-        int found;
-        try {
-            // The safe decompressor checks the input length. The fast one trusts the input and may read past its end.
-            found = Library.DECOMPRESSOR.decompress(source, offset, length, target, targetOffset, rawLength);
-        } catch (LZ4Exception e) {
-            throw BlockErrors.because(e);
-        }
+        NativeLz4 library = Library.NATIVE;
+        int found = library == null
+                ? JavaLz4.decompress(source, offset, length, target, targetOffset, rawLength)
+                : library.decompress(source, offset, length, target, targetOffset, rawLength);
         if (found != rawLength) {
             throw BlockErrors.wrongLength(found, rawLength);
         }
@@ -60,8 +54,14 @@ final class Lz4Codec implements BlockCodec {
 
     /** Lazy holder, initialized when the first block is processed. */
     private static final class Library {
-        static final LZ4Compressor COMPRESSOR = LZ4Factory.fastestInstance().fastCompressor();
-        static final LZ4SafeDecompressor DECOMPRESSOR =
-                LZ4Factory.fastestInstance().safeDecompressor();
+        static final @Nullable NativeLz4 NATIVE = find();
+
+        private static @Nullable NativeLz4 find() {
+            try {
+                return NativeLz4.loadIfAllowed();
+            } catch (NoClassDefFoundError | IllegalAccessError absent) {
+                return null; // the module org.lz4.java is optional
+            }
+        }
     }
 }

@@ -20,10 +20,9 @@ import kvstore.compaction.Levels;
 import kvstore.compaction.Settings;
 import kvstore.compaction.TableInfo;
 import kvstore.io.internal.BackgroundThreads;
+import kvstore.io.internal.EngineLog;
 import kvstore.watch.StoreEvent;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The background compaction scheduler. It runs required compactions first, then manual compactions, then those of deleted
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> Thread-safe. Waits are uninterruptible and preserve the caller's interrupt status.
  */
 final class Compactor {
-    private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
+    private static final EngineLog LOG = new EngineLog(Compactor.class);
     private static final Executor THREADS = BackgroundThreads.named("kvstore-compact");
     private static final long IDLE_MILLIS = 1000;
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);

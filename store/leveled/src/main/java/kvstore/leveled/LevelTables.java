@@ -26,6 +26,7 @@ import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.filter.MemtableFilter;
 import kvstore.internal.ResourcePool;
+import kvstore.io.internal.EngineLog;
 import kvstore.lsm.TableHandle;
 import kvstore.lsm.TableLayer;
 import kvstore.lsm.TableSet;
@@ -34,8 +35,6 @@ import kvstore.sorted.RangeTombstones;
 import kvstore.sorted.RangeTombstones.Fragment;
 import kvstore.watch.StoreListener;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The table layer of the {@code leveled} engine (week 3). Memtables are flushed to level 0, the {@link Compactor}
@@ -50,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * them consistent. Readers get the current set without locking. Tables are written before the lock is acquired.
  */
 final class LevelTables implements TableLayer {
-    private static final Logger LOG = LoggerFactory.getLogger(LevelTables.class);
+    private static final EngineLog LOG = new EngineLog(LevelTables.class);
 
     /** An idle store flushes its memtable once the memtable exceeds 1/n of its size limit; this value is n. */
     private static final int WORTH_A_FLUSH = 16;
@@ -262,7 +261,7 @@ final class LevelTables implements TableLayer {
         files.removeAbandoned();
         for (long number : edit.removed()) {
             if (!after.handles().containsKey(number)) {
-                before.handle(number).removeWhenUnused(() -> files.remove(number));
+                files.removeWhenUnused(before.handle(number));
             }
         }
         try {
@@ -386,7 +385,8 @@ final class LevelTables implements TableLayer {
     public StoreStats addTo(StoreStats stats) {
         StoreStats all = new LevelStats(
                         current.levels(), counters, files.cache().stats(), delay, compactor.hasStopped())
-                .addTo(stats);
+                .addTo(stats)
+                .with("pinned_table_size", files.obsoleteBytes(), "bytes");
         return mayHaveRanges() ? all.with("range_tombstones", current.ranges().size(), "ranges") : all;
     }
 

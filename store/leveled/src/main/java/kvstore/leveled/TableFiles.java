@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import kvstore.CorruptionException;
@@ -23,6 +24,8 @@ import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.internal.ResourcePool;
 import kvstore.io.Disk;
+import kvstore.io.internal.EngineLog;
+import kvstore.io.internal.OperatingSystem;
 import kvstore.lsm.TableHandle;
 import kvstore.memtable.Memtable;
 import kvstore.sorted.EntryCursor;
@@ -36,8 +39,6 @@ import kvstore.table.BlockTableVerifier;
 import kvstore.table.BlockTableWriter;
 import kvstore.table.CachePrepopulation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Manages a store's table files. Reads all table formats, and writes formats 2 and 3.
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> Thread-safe.
  */
 final class TableFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(TableFiles.class);
+    private static final EngineLog LOG = new EngineLog(TableFiles.class);
 
     private final DataDirectory directory;
     private final TableOptions options;
@@ -55,6 +56,10 @@ final class TableFiles {
     private final LevelCounters counters;
     private final AtomicLong nextNumber;
     private final List<Long> abandoned = new ArrayList<>();
+
+    /** The sizes of the tables that compaction has replaced, and that readers still retain, by number. */
+    private final Map<Long, Long> obsolete = new ConcurrentHashMap<>();
+
     private boolean closed;
     private volatile boolean prepopulating;
 
@@ -239,6 +244,18 @@ final class TableFiles {
         }
     }
 
+    /** Deletes a table that compaction has replaced, as soon as it has no readers. */
+    void removeWhenUnused(TableHandle table) {
+        long number = table.number();
+        obsolete.put(number, table.table().sizeBytes());
+        table.removeWhenUnused(() -> remove(number));
+    }
+
+    /** Returns the disk space that only snapshots and cursors still need. */
+    long obsoleteBytes() {
+        return obsolete.values().stream().mapToLong(Long::longValue).sum();
+    }
+
     /**
      * Deletes a table that has no more readers. A failure is only logged, because it must not fail the reader, flush or
      * compaction that released the last reference. The next open deletes any leftover file.
@@ -247,6 +264,7 @@ final class TableFiles {
         if (closed) {
             return;
         }
+        obsolete.remove(number);
         Path file = directory.file(FileNames.table(number));
         try {
             if (directory.disk().exists(file)) {
@@ -258,10 +276,13 @@ final class TableFiles {
     }
 
     /**
-     * Disables deletion. A snapshot may outlive its store, and by the time it releases a table, another store may own
-     * the directory and have reused the table number. The next open deletes any leftover files.
+     * Deletes the obsolete tables, and then disables deletion. A snapshot may outlive its store, and by the time it
+     * releases a table, another store may own the directory and have reused the table number.
      */
     synchronized void close() {
+        if (!OperatingSystem.isWindows()) { // Windows cannot delete an open file, so the next open does
+            obsolete.keySet().forEach(this::remove);
+        }
         closed = true;
         if (prepopulating) {
             CachePrepopulation.unregister(this);

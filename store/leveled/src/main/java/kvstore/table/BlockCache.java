@@ -11,9 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.base.HeapGauge;
 import kvstore.io.internal.BackgroundThreads;
+import kvstore.io.internal.EngineLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A cache of uncompressed data blocks and of the partitions of indexes and pages of filters, with one memory budget
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> Thread-safe.
  */
 public final class BlockCache {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockCache.class);
+    private static final EngineLog LOG = new EngineLog(BlockCache.class);
 
     /** Per-block overhead: the array header, the key and the Caffeine entry. */
     static final int ENTRY_BYTES = 160;

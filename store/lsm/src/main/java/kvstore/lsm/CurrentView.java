@@ -1,20 +1,27 @@
 package kvstore.lsm;
 
+import java.lang.ref.Cleaner;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import kvstore.base.HeapGauge;
+import kvstore.base.LeakDetector;
 import kvstore.memtable.Memtable;
 
 /**
  * Holds the current {@link ReadView}. Acquiring it costs one volatile read and one reference count increment. Updates
  * are serialized; they come from the commit leader, which freezes memtables, and the flusher, which adds tables.
+ *
+ * <p>Only readers refer to a replaced view. If it becomes unreachable while it is still retained, its readers were not
+ * closed, and it is released. Watching replaced views instead of cursors adds no cost to a read.
  */
 final class CurrentView {
     /** Replaced views that readers still retain. */
-    private final Set<ReadView> retired = ConcurrentHashMap.newKeySet();
+    private final Set<ViewReferences> retired = ConcurrentHashMap.newKeySet();
+
+    private final LeakDetector leaks;
 
     private volatile ReadView view;
     private volatile Runnable unpinned = () -> {};
@@ -25,7 +32,8 @@ final class CurrentView {
 
     private long reportedBytes;
 
-    CurrentView(ReadView first) {
+    CurrentView(ReadView first, LeakDetector leaks) {
+        this.leaks = leaks;
         this.view = first;
     }
 
@@ -52,11 +60,21 @@ final class CurrentView {
     synchronized void replace(UnaryOperator<ReadView> change) {
         checkOpen();
         ReadView old = view;
-        retired.add(old);
-        old.whenReleased(() -> forget(old));
+        retired.add(old.references());
         view = change.apply(old);
-        old.release();
+        retire(old);
         reportPinned();
+    }
+
+    /** Drops the reference that a view had while it was current. No new cursor or snapshot can use it now. */
+    private void retire(ReadView old) {
+        ViewReferences references = old.references();
+        Cleaner.Cleanable watch = references.count() > 1 ? leaks.watch(old, references::releaseAll) : () -> {};
+        references.whenReleased(() -> {
+            watch.clean();
+            forget(references);
+        });
+        old.release();
     }
 
     /** Sets the listener that runs when the last reader of a replaced view releases it. */
@@ -64,7 +82,7 @@ final class CurrentView {
         unpinned = listener;
     }
 
-    private void forget(ReadView released) {
+    private void forget(ViewReferences released) {
         retired.remove(released);
         if (!Thread.holdsLock(this)) { // otherwise no reader had retained the view
             reportPinned();
@@ -91,11 +109,25 @@ final class CurrentView {
         return pinned.stream().mapToLong(Memtable::memoryBytes).sum();
     }
 
+    /** Returns the number of open snapshots and cursors, and of the reads in progress. */
+    int readers() {
+        ViewReferences current = view.references();
+        return retired.stream()
+                        .filter(old -> old != current)
+                        .mapToInt(ViewReferences::count)
+                        .sum()
+                + Math.max(0, current.count() - 1);
+    }
+
     /** Releases the current view. Readers that have retained it can finish. */
     synchronized void close() {
         if (!closed) {
             closed = true;
-            view.release();
+            ReadView last = view;
+            ReadView copy = last.withTables(last.tables()); // the closed store must not keep the last view reachable
+            copy.references().releaseAll();
+            view = copy;
+            retire(last);
         }
     }
 

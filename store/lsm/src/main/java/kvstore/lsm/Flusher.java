@@ -11,12 +11,11 @@ import kvstore.base.FlightRecording;
 import kvstore.directory.DataDirectory;
 import kvstore.internal.ResourcePool;
 import kvstore.io.internal.BackgroundThreads;
+import kvstore.io.internal.EngineLog;
 import kvstore.wal.FailureLatch;
 import kvstore.watch.StoreEvent;
 import kvstore.watch.StoreListener;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Flushes frozen memtables to tables on a background thread, oldest first, and lets callers wait for flushes. A log is
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * either makes progress or fails.
  */
 final class Flusher {
-    private static final Logger LOG = LoggerFactory.getLogger(Flusher.class);
+    private static final EngineLog LOG = new EngineLog(Flusher.class);
     private static final Executor THREADS = BackgroundThreads.named("kvstore-flush");
 
     private final DataDirectory directory;

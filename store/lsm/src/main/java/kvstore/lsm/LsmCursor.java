@@ -1,6 +1,7 @@
 package kvstore.lsm;
 
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -48,6 +49,14 @@ final class LsmCursor implements Cursor {
 
     @Override
     public boolean next() throws IOException {
+        try {
+            return advance();
+        } finally {
+            Reference.reachabilityFence(view); // see whileRetained
+        }
+    }
+
+    private boolean advance() throws IOException {
         onEntry = false;
         checkOpen();
         if (entries instanceof RunSkippingCursor start) {
@@ -103,13 +112,13 @@ final class LsmCursor implements Cursor {
     @Override
     public Optional<Duration> timeToLive() {
         checkOnEntry();
-        return time.timeToLive(entries.valueArray(), entries.valueOffset(), headerBytes);
+        return whileRetained(time.timeToLive(entries.valueArray(), entries.valueOffset(), headerBytes));
     }
 
     @Override
     public Optional<Instant> expiry() {
         checkOnEntry();
-        return time.expiry(entries.valueArray(), entries.valueOffset(), headerBytes);
+        return whileRetained(time.expiry(entries.valueArray(), entries.valueOffset(), headerBytes));
     }
 
     @Override
@@ -144,7 +153,16 @@ final class LsmCursor implements Cursor {
         }
     }
 
-    private static byte[] copy(byte[] array, int offset, int length) {
-        return Arrays.copyOfRange(array, offset, offset + length);
+    private byte[] copy(byte[] array, int offset, int length) {
+        return whileRetained(Arrays.copyOfRange(array, offset, offset + length));
+    }
+
+    /** Keeps the view reachable until the result is computed, even if this is the last call of an unclosed cursor. */
+    private <T> T whileRetained(T result) {
+        try {
+            return result;
+        } finally {
+            Reference.reachabilityFence(view);
+        }
     }
 }

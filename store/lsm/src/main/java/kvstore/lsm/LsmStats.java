@@ -8,14 +8,16 @@ import kvstore.wal.FailureLatch;
 /** Collects a store's statistics from its components, under readable names and in a stable order. */
 record LsmStats(Committer committer, FailureLatch latch, Flusher flusher, Throttle throttle, TableLayer tables) {
     /** Returns the current statistics, followed by those of the table layer. */
-    StoreStats at(ReadView current, long pinnedBytes, StoreOptions options, long logBytes, long tornTailBytes) {
+    StoreStats at(CurrentView view, StoreOptions options, long logBytes, long tornTailBytes) {
+        ReadView current = view.peek();
         StoreStats stats = StoreStats.of(
                         current.active().memoryBytes(), current.tables().count())
                 .with("memtable_used", current.active().usedBytes(), "bytes")
                 .with("memtable_limit", options.memtableBytes(), "bytes")
                 .with("frozen_memtables", current.frozen().size(), "memtables")
                 .with("frozen_size", current.frozenBytes(), "bytes")
-                .with("pinned_memtable_size", pinnedBytes, "bytes")
+                .with("pinned_memtable_size", view.pinnedBytes(), "bytes")
+                .with("open_views", view.readers(), "snapshots and cursors")
                 .with("table_size", current.tables().bytes(), "bytes")
                 .with("table_entries", current.tables().entries(), "entries")
                 .with("log_size", logBytes, "bytes")

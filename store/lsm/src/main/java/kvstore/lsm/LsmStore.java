@@ -19,6 +19,7 @@ import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.VerifyReport;
 import kvstore.WriteBatch;
+import kvstore.base.LeakDetector;
 import kvstore.clock.Expiry;
 import kvstore.clock.ReadTime;
 import kvstore.codec.Operations;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @see kvstore.simple.lsm.SimpleLsm the simple version, to read first
  */
-public final class LsmStore implements LocalStore, ExpiryClock {
+public final class LsmStore implements LocalStore, ExpiryClock, RangeDeletes.Tombstones {
     private final DataDirectory directory;
     private final StoreOptions options;
     private final TableLayout layout;
@@ -69,7 +70,8 @@ public final class LsmStore implements LocalStore, ExpiryClock {
         this.expiry = expiry;
         this.tables = tables;
         this.view = new CurrentView(
-                new ReadView(recovered.active(), List.of(), tables.tables(), recovered.flushedOperation()));
+                new ReadView(recovered.active(), List.of(), tables.tables(), recovered.flushedOperation()),
+                new LeakDetector(directory.path()));
         this.validator = new CommitValidator(this, expiry);
         this.writes = new WritePath(directory, options, tables, view, validator, recovered.log());
         this.tornTailBytes = recovered.tornTailBytes();
@@ -258,6 +260,11 @@ public final class LsmStore implements LocalStore, ExpiryClock {
         } else {
             LocalStore.super.deleteRange(range);
         }
+    }
+
+    @Override
+    public boolean hasRangeTombstones() {
+        return tables.supportsRanges();
     }
 
     private boolean needsPointDeletes(WriteBatch batch) {

@@ -1,9 +1,9 @@
 package kvstore.lsm;
 
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.explain.Place;
@@ -35,14 +35,7 @@ final class ReadView {
     private final TableSet tables;
     private final long flushedOperation;
     private final long generation;
-
-    /**
-     * One per reader, plus one while this is the current view. Once the count is 0, the view cannot be retained again.
-     */
-    private final AtomicInteger references = new AtomicInteger(1);
-
-    /** Set while a reference is held, so {@link #references} publishes it. */
-    private @Nullable Runnable released;
+    private final ViewReferences references;
 
     /** @param flushedOperation the tables hold all operations up to and including this one */
     ReadView(Memtable active, List<FrozenMemtable> frozen, TableSet tables, long flushedOperation) {
@@ -56,8 +49,7 @@ final class ReadView {
         this.tables = tables;
         this.flushedOperation = flushedOperation;
         this.generation = generation;
-        tables.retain();
-        memtables().forEach(Memtable::retain);
+        this.references = new ViewReferences(memtables(), tables);
     }
 
     /** Returns the view that results from freezing the active memtable. */
@@ -85,29 +77,19 @@ final class ReadView {
      * view.
      */
     boolean tryRetain() {
-        int count = references.get();
-        while (count > 0) {
-            if (references.compareAndSet(count, count + 1)) {
-                return true;
-            }
-            count = references.get();
-        }
-        return false;
+        return references.tryRetain();
     }
 
     void release() {
-        if (references.decrementAndGet() == 0) {
-            tables.release();
-            memtables().forEach(Memtable::release);
-            if (released != null) {
-                released.run();
-            }
+        try {
+            references.release();
+        } finally {
+            Reference.reachabilityFence(this); // see CurrentView
         }
     }
 
-    /** Sets an action for the last {@link #release}. The caller must hold a reference. */
-    void whenReleased(Runnable action) {
-        released = action;
+    ViewReferences references() {
+        return references;
     }
 
     /** Returns the active and the frozen memtables. */

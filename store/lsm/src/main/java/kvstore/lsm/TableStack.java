@@ -10,10 +10,9 @@ import kvstore.StoreStats;
 import kvstore.directory.DataDirectory;
 import kvstore.files.Inventory;
 import kvstore.files.InventoryFile;
+import kvstore.io.internal.EngineLog;
 import kvstore.memtable.Memtable;
 import kvstore.sstable.SsTableVerifier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The table layer of week 2: each flush adds a table, and tables are never compacted. The directory listing determines
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @see kvstore.simple.lsm.TableStack the simple version, to read first
  */
 final class TableStack implements TableLayer {
-    private static final Logger LOG = LoggerFactory.getLogger(TableStack.class);
+    private static final EngineLog LOG = new EngineLog(TableStack.class);
 
     /** Warning threshold. A get of an absent key searches every table, which takes about 1 ms with this many. */
     private static final int MANY = 1000;

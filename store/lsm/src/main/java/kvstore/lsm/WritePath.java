@@ -359,7 +359,7 @@ final class WritePath {
 
     /** @param tornTailBytes the number of bytes discarded from the logs during recovery */
     StoreStats stats(long tornTailBytes) {
-        return stats.at(view.peek(), view.pinnedBytes(), options, log.size(), tornTailBytes);
+        return stats.at(view, options, log.size(), tornTailBytes);
     }
 
     /** Throws if the store is closed. Readers call this too, because reads and writes stop at the same moment. */

@@ -313,10 +313,16 @@ class TransactionTest {
 
     @Test
     void aForwardingStoreDoesNotLetATransactionBypassItsWriteMethod() throws IOException {
-        KeyValueStore intercepting = new ForwardingStore(store) {};
+        KeyValueStore intercepting = new ForwardingStore(store) {
+            @Override
+            public void write(WriteBatch batch) {
+                throw new IllegalStateException("read-only");
+            }
+        };
 
         assertThatThrownBy(() -> intercepting.transact(this::copyXToY))
-                .isInstanceOf(UnsupportedOperationException.class);
+                .isInstanceOf(UnsupportedOperationException.class)
+                .hasMessageContaining("override writeIf too");
 
         assertThat(store.get(Y)).isNull();
     }

@@ -1,5 +1,6 @@
 package kvstore.map;
 
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ final class MapCursor implements Cursor {
     private final long sequence;
     private final ReadTime time;
     private final Runnable checkOpen;
-    private final Runnable onClose;
+    private final SequencePin pin;
 
     private byte @Nullable [] key;
     private byte @Nullable [] value;
@@ -28,16 +29,24 @@ final class MapCursor implements Cursor {
             long sequence,
             ReadTime time,
             Runnable checkOpen,
-            Runnable onClose) {
+            SequencePin pin) {
         this.chains = chains;
         this.sequence = sequence;
         this.time = time;
         this.checkOpen = checkOpen;
-        this.onClose = onClose;
+        this.pin = pin;
     }
 
     @Override
     public boolean next() {
+        try {
+            return advance();
+        } finally {
+            Reference.reachabilityFence(pin); // even in the last call of a cursor that is never closed
+        }
+    }
+
+    private boolean advance() {
         if (closed) {
             throw new IllegalStateException("the cursor is closed");
         }
@@ -85,7 +94,7 @@ final class MapCursor implements Cursor {
             closed = true;
             key = null;
             value = null;
-            onClose.run();
+            pin.close();
         }
     }
 

@@ -1,13 +1,13 @@
 package kvstore.map;
 
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
+import kvstore.base.LeakDetector;
 import kvstore.clock.ReadTime;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +18,17 @@ final class MapSnapshot implements Snapshot {
     private final Runnable checkStoreOpen;
     private final long moment;
     private final ReadTime time;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final LeakDetector leaks;
+    private final SequencePin pin;
 
-    MapSnapshot(VersionedMap map, Supplier<ReadTime> clock, Runnable checkStoreOpen) {
+    MapSnapshot(VersionedMap map, Supplier<ReadTime> clock, Runnable checkStoreOpen, LeakDetector leaks) {
         this.map = map;
         this.checkStoreOpen = checkStoreOpen;
         MapReadPoint point = MapReadPoint.capture(map, clock);
         this.moment = point.sequence();
         this.time = point.time();
+        this.leaks = leaks;
+        this.pin = new SequencePin(map, moment, leaks);
     }
 
     @Override
@@ -79,9 +82,7 @@ final class MapSnapshot implements Snapshot {
 
     @Override
     public void close() {
-        if (closed.compareAndSet(false, true)) {
-            map.unpin(moment);
-        }
+        pin.close();
     }
 
     private Cursor openCursor(KeyRange range, boolean descending) {
@@ -99,11 +100,11 @@ final class MapSnapshot implements Snapshot {
                 moment,
                 time,
                 checkStoreOpen,
-                () -> map.unpin(moment));
+                new SequencePin(map, moment, leaks));
     }
 
     private void checkOpen() {
-        if (closed.get()) {
+        if (pin.isClosed()) {
             throw new IllegalStateException("the snapshot is closed");
         }
         checkStoreOpen.run();

@@ -16,6 +16,7 @@ import kvstore.ReadSet;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
+import kvstore.base.LeakDetector;
 import kvstore.clock.Expiry;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
@@ -56,6 +57,7 @@ final class MapStore implements KeyValueStore, ExpiryClock {
     private final Committer committer = new Committer(latch, this::checkOpen, this::validateAndCommit);
     private final Committer.Target validGroups = this::commitGroup;
     private final OperationCursor cursor = new OperationCursor();
+    private final LeakDetector leaks;
     private final Expiry expiry;
     private final CommitValidator validator;
     private final InventoryFile inventory;
@@ -71,6 +73,7 @@ final class MapStore implements KeyValueStore, ExpiryClock {
     private MapStore(DataDirectory directory, StoreOptions options) throws IOException {
         this.directory = directory;
         this.options = options;
+        this.leaks = new LeakDetector(directory.path());
         this.expiry = Expiry.open(directory, options.timeSource());
         this.validator = new CommitValidator(this, expiry);
         this.rewriter = new RewriteScheduler(directory, options, map, expiry, committer, latch, new Slot());
@@ -207,7 +210,7 @@ final class MapStore implements KeyValueStore, ExpiryClock {
     @Override
     public MapSnapshot snapshot() {
         checkOpen();
-        return new MapSnapshot(map, expiry::now, this::checkOpen);
+        return new MapSnapshot(map, expiry::now, this::checkOpen, leaks);
     }
 
     @Override
@@ -422,7 +425,7 @@ final class MapStore implements KeyValueStore, ExpiryClock {
                 point.sequence(),
                 point.time(),
                 this::checkOpen,
-                () -> map.unpin(point.sequence()));
+                new SequencePin(map, point.sequence(), leaks));
     }
 
     private void checkOpen() {

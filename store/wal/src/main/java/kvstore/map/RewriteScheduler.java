@@ -8,11 +8,10 @@ import kvstore.Durability;
 import kvstore.StoreOptions;
 import kvstore.clock.Expiry;
 import kvstore.directory.DataDirectory;
+import kvstore.io.internal.EngineLog;
 import kvstore.wal.Committer;
 import kvstore.wal.FailureLatch;
 import kvstore.watch.StoreEvent;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Schedules log compaction: runs a {@link LogRewrite} on a background thread once more than half of the log is
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> Only the group commit leader starts a rewrite; the other methods may be called from any thread.
  */
 final class RewriteScheduler {
-    private static final Logger LOG = LoggerFactory.getLogger(RewriteScheduler.class);
+    private static final EngineLog LOG = new EngineLog(RewriteScheduler.class);
 
     private final DataDirectory directory;
     private final StoreOptions options;

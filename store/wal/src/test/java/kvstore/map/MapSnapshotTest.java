@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
+import kvstore.base.LeakDetector;
 import kvstore.clock.ReadTime;
 import kvstore.codec.OperationCursor;
 import kvstore.internal.WriteBatchInternal;
@@ -84,7 +86,8 @@ class MapSnapshotTest {
     }
 
     private MapSnapshot snapshot() {
-        return new MapSnapshot(map, () -> ReadTime.NOTHING_EXPIRES, () -> inBetween.run());
+        return new MapSnapshot(
+                map, () -> ReadTime.NOTHING_EXPIRES, () -> inBetween.run(), new LeakDetector(Path.of("store")));
     }
 
     private void put(String value) {

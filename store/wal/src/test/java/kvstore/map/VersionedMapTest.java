@@ -3,6 +3,7 @@ package kvstore.map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
+import kvstore.base.LeakDetector;
 import kvstore.clock.ReadTime;
 import kvstore.codec.OperationCursor;
 import kvstore.internal.WriteBatchInternal;
@@ -404,12 +406,13 @@ class VersionedMapTest {
 
     private List<String> contents(long moment, boolean descending) throws Exception {
         List<String> lines = new ArrayList<>();
+        map.pinAgain(moment);
         try (Cursor cursor = new MapCursor(
                 map.chains(KeyRange.all(), descending).entrySet().iterator(),
                 moment,
                 ReadTime.NOTHING_EXPIRES,
                 () -> {},
-                () -> {})) {
+                new SequencePin(map, moment, new LeakDetector(Path.of("store"))))) {
             while (cursor.next()) {
                 byte[] value = value(map.at(cursor.key(), moment));
                 assertThat(value == null ? null : Arrays.toString(value)).isEqualTo(Arrays.toString(cursor.value()));
