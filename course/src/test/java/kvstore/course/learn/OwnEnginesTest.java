@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Shows that the tests of {@code own-map} and {@code own-lsm} demand the contract and no design. The second solutions
+ * Shows that the tests of the own engines demand the contract and no design. The second solutions
  * in the resource directory {@code own} share no format, file or recovery step with the guided engines.
  */
 @LongTest
@@ -47,7 +47,7 @@ class OwnEnginesTest {
     Path directory;
 
     @ParameterizedTest
-    @EnumSource(names = {"WEEK1", "WEEK2"})
+    @EnumSource(names = {"WEEK1", "WEEK2", "WEEK3"})
     void secondSolutionPassesAndItsPlantedBugsFail(Week week) throws IOException {
         Exercises exercises = Exercises.of(week, StarterHarness.root());
         Task own = exercises.ownTask().orElseThrow();

@@ -2,6 +2,8 @@ package kvstore.simple.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import kvstore.io.AppendFile;
 import kvstore.io.ForwardingDisk;
 import kvstore.io.ReadFile;
@@ -10,6 +12,7 @@ import kvstore.io.sim.SimulatedDisk;
 /** Counts the bytes that a store reads, and enforces the precondition of {@link #openLog}, as a real disk cannot. */
 final class MeteredDisk extends ForwardingDisk {
     private final SimulatedDisk simulated;
+    private final Set<Path> filesRead = new HashSet<>();
     private long bytesRead;
 
     MeteredDisk(SimulatedDisk disk) {
@@ -19,6 +22,13 @@ final class MeteredDisk extends ForwardingDisk {
 
     long bytesRead() {
         return bytesRead;
+    }
+
+    /** Returns the number of different files that were read since the last call. */
+    int takeFilesRead() {
+        int count = filesRead.size();
+        filesRead.clear();
+        return count;
     }
 
     @Override
@@ -46,6 +56,7 @@ final class MeteredDisk extends ForwardingDisk {
             public void read(long position, byte[] bytes, int offset, int length) throws IOException {
                 file.read(position, bytes, offset, length);
                 bytesRead += length;
+                filesRead.add(path);
             }
 
             @Override

@@ -42,6 +42,10 @@ public final class StoreContract {
 
     private static final String SHORT_SCRIPT = "a b e!, a c, a -b, flush, -a d!, b c, c, reopen, a!";
 
+    /** Sixteen flushes of the same keys, so that a tree with bounded space and reads must merge. */
+    private static final String MERGING_SCRIPT = String.join(
+            ", ", Collections.nCopies(4, "a b c, flush, a -b!, flush, d -c, flush, -d -a e, flush"));
+
     /** The kinds of crash state that are never sampled away: none, all, names and bytes. */
     private static final int BASIC_STATES = 4;
 
@@ -258,8 +262,22 @@ public final class StoreContract {
                 .toList());
     }
 
+    /** Like {@link #checkPowerCuts()}, for a tree that compacts. */
+    public void checkPowerCutsDuringMerges() throws IOException {
+        checkPowerCuts(script(MERGING_SCRIPT, 200), 2400);
+    }
+
+    /** Fails a sample of the changes and of the reads of a tree that compacts. */
+    public void checkFaultsDuringMerges() throws IOException {
+        checkFaults(List.of(Fault.at(1), Fault.at(1).on(OperationKind.READ)), script(MERGING_SCRIPT, 200));
+    }
+
     private void checkFaults(List<Fault> kinds) throws IOException {
-        shrinking(script(SHORT_SCRIPT, 200), script -> {
+        checkFaults(kinds, script(SHORT_SCRIPT, 200));
+    }
+
+    private void checkFaults(List<Fault> kinds, List<Step> workload) throws IOException {
+        shrinking(workload, script -> {
             for (Fault kind : kinds) {
                 int number = 1;
                 while (strikes(new Fault(number, kind.kind(), kind.fileName(), kind.effect(), false), script)) {

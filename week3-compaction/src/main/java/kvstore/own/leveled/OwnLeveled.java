@@ -1,0 +1,22 @@
+package kvstore.own.leveled;
+
+import java.nio.file.Path;
+import kvstore.io.Disk;
+import kvstore.simple.adapter.SimpleStore;
+
+/** The entry point of your own LSM tree with compaction. Its contract is docs/week3/own-leveled.md. */
+public final class OwnLeveled {
+    private OwnLeveled() {}
+
+    /**
+     * Creates the store's objects, without any I/O. The directory exists, and only the store has files in it.
+     *
+     * @param memtableBytes roughly how many bytes of recent keys and values the store may collect in memory
+     */
+    public static SimpleStore create(Disk disk, Path directory, long memtableBytes) {
+        // exercise week3/own-leveled
+        return new kvstore.simple.adapter.GuidedStore(
+                new kvstore.simple.leveled.SimpleLeveledFactory(), disk, directory, memtableBytes);
+        // exercise ends
+    }
+}
