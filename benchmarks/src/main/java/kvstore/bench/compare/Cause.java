@@ -60,6 +60,7 @@ record Cause(String className, String page) {
         return switch (engine) {
             case "own-map" -> new Cause("OwnMap", "week1/own-map");
             case "own-lsm" -> new Cause("OwnLsm", "week2/own-lsm");
+            case "own-leveled" -> new Cause("OwnLeveled", "week3/own-leveled");
             case "simple-map" -> new Cause("SimpleMap", "week1/03");
             case "simple-lsm", "simple-leveled" -> ofSimpleTree(topic, engine.equals("simple-leveled"));
             case "map" ->
@@ -73,7 +74,7 @@ record Cause(String className, String page) {
 
     private static Cause ofSimpleTree(Topic topic, boolean levels) {
         return switch (topic) {
-            case MEMORY -> new Cause("SSTable", "week2/01");
+            case MEMORY -> levels ? new Cause("CompressedTable", "week3/02") : new Cause("SSTable", "week2/01");
             case RECOVERY -> new Cause("SimpleLsm", "week2/03");
             case GETS -> levels ? new Cause("Version", "week3/04") : new Cause("TableStack", "week2/03");
             case SCANS -> levels ? new Cause("Version", "week3/04") : new Cause("MergeIterator", "week2/04");

@@ -42,6 +42,7 @@ public final class ComparisonText {
             text.tables();
             text.line("");
             TradeOff.of(outcome).forEach(text::findings);
+            ReportSettings.compression(outcome).ifPresent(text::paragraph);
             text.paragraph(
                     "Results of " + ReportLabels.list(outcome.names()) + " were correct. More: --details, --report");
         }

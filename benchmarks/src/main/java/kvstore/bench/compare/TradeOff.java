@@ -47,7 +47,7 @@ record TradeOff(String title, List<Finding> findings) {
 
         private List<Criterion> criteria() {
             return switch (this) {
-                case MEMORY -> List.of(new Criterion(Local.HEAP, "MB of heap", 1));
+                case MEMORY -> List.of(new Criterion(Local.HEAP, "MB of heap", 0.3));
                 case RECOVERY -> List.of(new Criterion(Count.RECOVERY_READS, "MB read", 1));
                 case GETS ->
                     List.of(
@@ -56,7 +56,7 @@ record TradeOff(String title, List<Finding> findings) {
                             new Criterion(Count.SEARCHED, "tables to search", 3));
                 case SCANS -> List.of(new Criterion(Count.FILES_PER_SEEK, "files read", 3));
                 case WRITES ->
-                    List.of(new Criterion(Count.WRITTEN, "bytes/byte", 0), new Criterion(Count.FSYNCS, "fsyncs", 50));
+                    List.of(new Criterion(Count.WRITTEN, "bytes/byte", 0), new Criterion(Count.FSYNCS, "fsyncs", 20));
                 case SPACE -> List.of(new Criterion(Count.SPACE, "bytes/byte", 0));
             };
         }

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import kvstore.bench.process.ScratchDirectory;
 
@@ -102,6 +104,9 @@ final class Check {
             TestProgress listener = new TestProgress(doing);
             EngineBuild.Result base = earlier.compile();
             List<String> errors = base.errors().isEmpty() ? compile(base.classes(), classes.path()) : base.errors();
+            if (errors.isEmpty() && tasks.stream().allMatch(Task::isDebugging)) {
+                errors = replaceStubs(tasks, copy.testRun(classes.path()).shadowedBy(base.classes()), classes.path());
+            }
             if (!errors.isEmpty()) {
                 return new Result(
                         errors, new Progress(tasks, List.of()), Optional.empty(), Optional.empty(), List.of());
@@ -141,6 +146,25 @@ final class Check {
         List<String> tests = new ArrayList<>(testsOf(exercises.tasks(track)));
         exercises.finalTest(track).ifPresent(test -> tests.addAll(test.tests()));
         return copy.compile(tests, base, into);
+    }
+
+    /**
+     * Compiles our version over each class that still has a stub, for a student who has an own design instead. A
+     * debugging exercise is built from these classes. Returns the errors.
+     */
+    private List<String> replaceStubs(List<Task> checked, TestRun run, Path classes) throws IOException {
+        if (OwnDesign.writtenIn(exercises, copy).isEmpty()) {
+            return List.of();
+        }
+        Set<String> files = new TreeSet<>();
+        for (String unwritten : copy.unwritten(exercises, track)) {
+            exercises.tasks(track).stream()
+                    .filter(task -> task.name().equals(unwritten))
+                    .forEach(task -> files.addAll(exercises.files(task)));
+        }
+        checked.forEach(task -> exercises.files(task).forEach(files::remove));
+        List<Path> ours = files.stream().map(exercises.origins()::path).toList();
+        return ours.isEmpty() ? List.of() : Compilation.compile(ours, run.classPath(), classes, exercises.root());
     }
 
     /**

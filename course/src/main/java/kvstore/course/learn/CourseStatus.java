@@ -104,13 +104,23 @@ public final class CourseStatus {
             row += "; deeper track " + count(exercises.required(week.trackOnRequest()), stubs);
         }
         Optional<OwnDesign> design = OwnDesign.writtenIn(exercises, copy);
-        if (design.isPresent()) {
-            row += "; " + design.get().task().name() + (design.get().hasPassed() ? " passed" : " begun");
+        boolean passedOwn = design.isPresent() && design.get().hasPassed();
+        if (passedOwn && !passed) {
+            row = design.get().task().name() + " passed, which counts as the week; guided: " + row;
+        } else if (design.isPresent()) {
+            row += "; " + design.get().task().name() + (passedOwn ? " passed" : " begun");
         }
         if (!ours.isEmpty()) {
             row += "; ours: " + (hasOwn || open.isPresent() ? String.join(", ", ours) : "all");
         }
         addRow(week, row);
+        if (passedOwn) {
+            return List.of();
+        }
+        Optional<Task> own = exercises.ownTask();
+        if (own.isPresent() && copy.hasTrack(exercises, Track.OWN) && !copy.hasStarted(exercises, Track.MAIN)) {
+            return List.of("Next: " + command("check", week, " " + own.get().name()));
+        }
         if (open.isEmpty() && passed) {
             open = stubs.stream().filter(task -> task.track() == Track.PROJECT).findFirst();
         }

@@ -66,13 +66,14 @@ final class EngineBuild {
         return this;
     }
 
-    /** Replaces the guided components of a week's processes with the designs that the student has for them. */
+    /** Adds the designs that the student has for the components of a week's processes. */
     void useOwnDesigns() throws IOException {
         Week week = exercises.week();
         List<OwnDesign> designs = new ArrayList<>();
         if (week != Week.WEEK12) { // its versions are built into the guided engine
-            OwnDesign.engineBeside(copy, ownWeeks.contains(Week.WEEK2) || ownWeeks.contains(Week.WEEK3))
-                    .ifPresent(designs::add);
+            for (Week earlier : Week.withEngines()) {
+                OwnDesign.passedBeside(copy, earlier).ifPresent(designs::add);
+            }
         }
         if (week == Week.WEEK7) {
             OwnDesign.writtenIn(exercises, copy).ifPresent(designs::add);
@@ -82,9 +83,9 @@ final class EngineBuild {
         for (OwnDesign design : designs) {
             addFoundation(design.week(), design.copy());
             addSources(design);
-            resources.putAll(design.services());
-            notes.add(design.note());
         }
+        resources.putAll(OwnDesign.services(designs));
+        notes.addAll(OwnDesign.notesForServers(designs));
     }
 
     /** Leaves out the files of the current week's unwritten exercises, so that the reference classes run instead. */
@@ -151,9 +152,8 @@ final class EngineBuild {
     }
 
     private void addFoundation(Week week, WorkingCopy own) throws IOException {
-        Optional<OwnDesign> foundation = OwnDesign.foundationOf(week, own);
-        if (foundation.isPresent()) {
-            addSources(foundation.get());
+        for (OwnDesign foundation : OwnDesign.foundationsOf(week, own)) {
+            addSources(foundation);
         }
     }
 

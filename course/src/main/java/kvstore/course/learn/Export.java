@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +44,13 @@ public final class Export {
     private final Path root;
     private final List<ExportedWeek> weeks;
 
-    private Export(Path root, List<ExportedWeek> weeks) {
+    /** The components that the student has written from an empty file, and that have passed, in the order of their weeks. */
+    private final List<OwnDesign> designs;
+
+    private Export(Path root, List<ExportedWeek> weeks, List<OwnDesign> designs) {
         this.root = root;
         this.weeks = weeks;
+        this.designs = designs;
     }
 
     /**
@@ -61,21 +66,30 @@ public final class Export {
             throw new IOException(directory + " is not an empty directory, and nothing is overwritten; name a new one");
         }
         List<ExportedWeek> weeks = ExportedWeek.in(parent, root, notes);
-        if (weeks.isEmpty()) {
+        List<OwnDesign> designs = new ArrayList<>();
+        for (Week week : Week.ofOwnStore()) {
+            OwnDesign.passedIn(week, parent.resolve(week.toString()), root).ifPresent(designs::add);
+        }
+        List<Week> exported = Stream.concat(
+                        weeks.stream().map(ExportedWeek::week), designs.stream().map(OwnDesign::week))
+                .distinct()
+                .sorted()
+                .toList();
+        if (exported.isEmpty()) {
             throw new IOException("there is no working copy of weeks 1 to 10 in " + parent
                     + "; begin with 'kv learn start week1', or name their directory with --from");
         }
-        for (ExportedWeek week : weeks) {
+        for (Week week : exported) {
             if (directory
                     .toFile()
                     .getCanonicalFile()
                     .toPath()
-                    .startsWith(parent.resolve(week.week().toString()).toRealPath())) {
+                    .startsWith(parent.resolve(week.toString()).toRealPath())) {
                 throw new IllegalArgumentException(
-                        directory + " is inside your copy of " + week.week() + "; name a directory outside it");
+                        directory + " is inside your copy of " + week + "; name a directory outside it");
             }
         }
-        Map<String, byte[]> files = new Export(root, weeks).files(notes);
+        Map<String, byte[]> files = new Export(root, weeks, designs).files(notes);
         try {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 Path path = directory.resolve(file.getKey());
@@ -88,9 +102,9 @@ public final class Export {
                     e);
         }
         List<String> lines = new ArrayList<>(
-                List.of("Exported " + names(weeks.stream()) + " to " + directory + ", in " + files.size() + " files."));
+                List.of("Exported " + names(exported.stream()) + " to " + directory + ", in " + files.size() + " files."));
         String unfinished =
-                names(weeks.stream().filter(week -> !week.blockedTests(weeks).isEmpty()));
+                names(weeks.stream().filter(week -> !week.blockedTests(weeks).isEmpty()).map(ExportedWeek::week));
         if (!unfinished.isEmpty()) {
             lines.add("Tests of " + unfinished + " need unfinished exercises, and are excluded in pom.xml.");
         }
@@ -101,48 +115,56 @@ public final class Export {
         return lines;
     }
 
-    private static String names(Stream<ExportedWeek> weeks) {
-        return weeks.map(week -> week.week().toString()).collect(Collectors.joining(", "));
+    private static String names(Stream<Week> weeks) {
+        return weeks.map(Week::toString).collect(Collectors.joining(", "));
     }
 
     private Map<String, byte[]> files(Consumer<String> notes) throws IOException {
-        Week latest = weeks.stream()
-                .filter(week -> week.works(weeks))
-                .map(ExportedWeek::week)
-                .max(Comparator.naturalOrder())
-                .orElse(Week.WEEK1);
+        Week latest = finished().stream().max(Comparator.naturalOrder()).orElse(Week.WEEK1);
         Class<?> main = switch (latest) {
             case WEEK1, WEEK2, WEEK3 -> StartShell.class;
             case WEEK4, WEEK5, WEEK6 -> ServerMain.class;
             case WEEK10 -> finishedService();
             default -> entryPointOf(latest);
         };
-        Week storage = latest.engine().isPresent() ? latest : Week.WEEK3;
-        List<String> entryPoints = new ArrayList<>(List.of(main.getName()));
-        Optional<OwnDesign> engine = ownEngine();
-        Map<String, String> services = new HashMap<>();
+        Week storage = storageWeek(latest);
+        Optional<OwnDesign> engine =
+                designs.stream().filter(design -> design.week() == storage).findFirst();
+        List<String> ownEngines = designs.stream()
+                .filter(design -> design.week().engine().isPresent())
+                .map(OwnDesign::provider)
+                .toList();
+        // The first engine creates new stores. The others open those that they have created.
+        Map<String, Set<String>> services = new HashMap<>();
         if (main == StartShell.class) {
-            services.put(
-                    StoreFactory.class.getName(),
-                    engine.map(OwnDesign::provider).orElse(entryPointOf(storage).getName()));
+            Set<String> engines = new LinkedHashSet<>();
+            engine.ifPresent(own -> engines.add(own.provider()));
+            engines.add(entryPointOf(storage).getName());
+            engines.addAll(ownEngines);
+            services.put(StoreFactory.class.getName(), engines);
         }
+        List<String> entryPoints = new ArrayList<>(List.of(main.getName()));
         // Only servers need the full storage API, which is several times the size of a simple engine.
-        if (weeks.stream().anyMatch(week -> week.week().engine().isEmpty())) {
-            services.put(
-                    StorageEngine.class.getName(),
-                    engine.map(OwnDesign::provider).orElse(engineOf(storage).getName()));
+        if (main != StartShell.class
+                || weeks.stream().anyMatch(week -> week.week().engine().isEmpty())) {
+            Set<String> engines = new LinkedHashSet<>();
+            engines.add(engine.map(OwnDesign::provider).orElse(engineOf(storage).getName()));
+            engines.addAll(ownEngines);
+            services.put(StorageEngine.class.getName(), engines);
             weeks.stream()
                     .map(ExportedWeek::week)
                     .filter(Week.withEngines()::contains)
                     .forEach(week -> entryPoints.add(engineOf(week).getName()));
         }
-        List<OwnDesign> designs = designs();
-        engine.map(OwnDesign::note).ifPresent(notes);
-        designs.stream().filter(design -> design.week().hasNodes()).forEach(node -> {
-            services.putAll(node.task().provides());
-            notes.accept(node.note());
-        });
-        entryPoints.addAll(services.values());
+        designs.stream()
+                .filter(design -> design.week().hasNodes())
+                .forEach(node -> node.task().provides().forEach((service, own) -> services.put(service, Set.of(own))));
+        if (storage == Week.WEEK3) {
+            OwnDesign.notesForServers(designs).forEach(notes);
+        } else {
+            engine.ifPresent(own -> notes.accept(own.note() + "; only the engine of week3 compacts"));
+        }
+        services.values().forEach(entryPoints::addAll);
         weeks.forEach(week -> entryPoints.add(entryPointOf(week.week()).getName()));
         if (main == StoreMain.class) {
             entryPoints.remove(ClusterMain.class.getName()); // it would serve the same directory without the password
@@ -176,37 +198,44 @@ public final class Export {
                     !blocked.isEmpty());
             files.put("README.md", readme.getBytes(UTF_8));
             files.put(".gitignore", "/target/\n/data/\n/data-backups/\n".getBytes(UTF_8));
-            services.forEach((service, provider) ->
-                    files.put("src/main/resources/META-INF/services/" + service, (provider + "\n").getBytes(UTF_8)));
+            services.forEach((service, providers) -> files.put(
+                    "src/main/resources/META-INF/services/" + service,
+                    (String.join("\n", providers) + "\n").getBytes(UTF_8)));
             return files;
         }
     }
 
     /** Returns week 10's service on the largest store that the student has finished. */
     private Class<?> finishedService() {
-        List<Week> finished = weeks.stream()
-                .filter(week -> week.works(weeks))
-                .map(ExportedWeek::week)
-                .toList();
+        List<Week> finished = finished();
         if (finished.contains(Week.WEEK9)) {
             return StoreMain.class;
         }
         return finished.stream().anyMatch(Week::hasNodes) ? SingleGroupMain.class : SingleServerMain.class;
     }
 
-    /** Returns the components that the student has written from an empty file, and that have passed. */
-    private List<OwnDesign> designs() throws IOException {
-        List<OwnDesign> designs = new ArrayList<>();
-        for (ExportedWeek week : weeks) {
-            OwnDesign.passedBeside(week.copy(), week.week()).ifPresent(designs::add);
-        }
-        return designs;
+    /** Returns the weeks that the store can use. A passed design counts as its week, if the code below it has no stub. */
+    private List<Week> finished() {
+        Stream<Week> own = designs.stream()
+                .map(OwnDesign::week)
+                .filter(week -> week.engine().isPresent() || haveNoStubs(week.prerequisites(Track.MAIN), week));
+        return Stream.concat(weeks.stream().filter(week -> week.works(weeks)).map(ExportedWeek::week), own)
+                .toList();
     }
 
-    private Optional<OwnDesign> ownEngine() throws IOException {
-        boolean hasLaterEngine = weeks.stream()
-                .anyMatch(week -> (week.week() == Week.WEEK2 || week.week() == Week.WEEK3) && week.works(weeks));
-        return OwnDesign.engineBeside(weeks.get(0).copy(), hasLaterEngine);
+    /** Returns whether the modules of some weeks can run. A week that was skipped has our code. */
+    private boolean haveNoStubs(List<Week> earlier, Week last) {
+        return weeks.stream()
+                .filter(week -> earlier.contains(week.week())
+                        || last.sharesModuleWith(week.week().toString()))
+                .allMatch(week -> week.works(weeks));
+    }
+
+    /** Returns the week whose engine creates new stores. An own tree that cannot compact yields to one that can. */
+    private Week storageWeek(Week latest) {
+        boolean yields = designs.stream().anyMatch(design -> design.week() == Week.WEEK2)
+                && haveNoStubs(Week.WEEK3.prerequisites(Track.MAIN), Week.WEEK3);
+        return latest.engine().isEmpty() || yields ? Week.WEEK3 : latest;
     }
 
     private static Class<?> engineOf(Week week) {

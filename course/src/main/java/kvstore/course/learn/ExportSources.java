@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -65,9 +64,8 @@ final class ExportSources {
             week.tests().forEach(test -> tests.add(fileOf(test)));
         }
         for (OwnDesign design : designs) {
-            Optional<OwnDesign> foundation = OwnDesign.foundationOf(design.week(), design.copy());
-            if (foundation.isPresent()) {
-                addDesign(foundation.get());
+            for (OwnDesign foundation : OwnDesign.foundationsOf(design.week(), design.copy())) {
+                addDesign(foundation);
             }
             addDesign(design);
             main.add(fileOf(design.provider()));
@@ -173,7 +171,10 @@ final class ExportSources {
     private void addDesign(OwnDesign design) throws IOException {
         Predicate<String> isSource = name -> Track.isOwn(name) && name.endsWith(".java");
         add(design.copy().origins().support(), isSource);
-        add(design.copy().module().resolve(MAIN), isSource);
+        String main = design.week().module() + "/" + MAIN;
+        add(
+                design.copy().module().resolve(MAIN),
+                isSource.or(name -> name.endsWith(".java") && !design.copy().origins().has(main + name)));
         Path tests = design.copy().module().resolve(TEST);
         add(tests, isSource);
         Exercises.sources(tests, "").stream()

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param states the state of each exercise of the main path, in course order
  */
 record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy.State> states) {
-    /** Returns the started weeks that contribute to the store, in order. */
+    /** Returns the started weeks that contribute to the store, in order. A passed own design replaces an unfinished one. */
     static List<ExportedWeek> in(Path parent, Path root, Consumer<String> notes) throws IOException {
         Map<Week, ExportedWeek> weeks = new EnumMap<>(Week.class);
         for (Week week : Week.ofOwnStore()) {
@@ -30,7 +30,14 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy
                 for (Task task : exercises.tasks(week.storeTrack())) {
                     states.put(task, copy.stateOf(exercises, task));
                 }
-                weeks.put(week, new ExportedWeek(exercises, copy, states));
+                ExportedWeek started = new ExportedWeek(exercises, copy, states);
+                if (started.isWritten()
+                        || OwnDesign.passedIn(week, directory, root).isEmpty()) {
+                    weeks.put(week, started);
+                } else {
+                    notes.accept("Note: your own design counts as " + week
+                            + ". Its guided exercises are unfinished, so they are exported with our code.");
+                }
             }
         }
         ExportedWeek week7 = weeks.get(Week.WEEK7);

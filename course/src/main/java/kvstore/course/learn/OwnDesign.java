@@ -2,6 +2,9 @@ package kvstore.course.learn;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,23 +33,24 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
 
     /** Returns the design in the copy of a week next to {@code other}, once it has passed. */
     static Optional<OwnDesign> passedBeside(WorkingCopy other, Week week) throws IOException {
-        Optional<OwnDesign> design = writtenIn(week, other.sibling(week), other.root());
+        return passedIn(week, other.sibling(week), other.root());
+    }
+
+    /** Like {@link #writtenIn}, once the design has passed. */
+    static Optional<OwnDesign> passedIn(Week week, Path directory, Path root) throws IOException {
+        Optional<OwnDesign> design = writtenIn(week, directory, root);
         return design.isPresent() && design.get().hasPassed() ? design : Optional.empty();
     }
 
-    /**
-     * Returns the engine for the servers of a copy. The map keeps all data in memory, so it only replaces our code.
-     *
-     * @param hasLaterEngine whether the student has written the guided engine of week 2 or 3
-     */
-    static Optional<OwnDesign> engineBeside(WorkingCopy other, boolean hasLaterEngine) throws IOException {
-        Optional<OwnDesign> lsm = passedBeside(other, Week.WEEK2);
-        return lsm.isPresent() || hasLaterEngine ? lsm : passedBeside(other, Week.WEEK1);
-    }
-
-    /** Returns the design whose classes that of a week may use: the LSM tree may keep the log of the map. */
-    static Optional<OwnDesign> foundationOf(Week week, WorkingCopy copy) throws IOException {
-        return week == Week.WEEK2 ? writtenIn(Week.WEEK1, copy.sibling(Week.WEEK1), copy.root()) : Optional.empty();
+    /** Returns the designs of earlier weeks whose classes that of a week may use: a tree may keep the log of the map. */
+    static List<OwnDesign> foundationsOf(Week week, WorkingCopy copy) throws IOException {
+        List<OwnDesign> designs = new ArrayList<>();
+        if (week.engine().isPresent()) {
+            for (Week earlier : week.prerequisites(Track.OWN)) {
+                writtenIn(earlier, copy.sibling(earlier), copy.root()).ifPresent(designs::add);
+            }
+        }
+        return designs;
     }
 
     /** The name of the class that provides the component. */
@@ -54,17 +58,65 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
         return task.provides().values().iterator().next();
     }
 
-    /** Returns the resources that register the {@link #provider}, by their path. */
-    Map<String, String> services() {
+    /** Returns the resources that register the providers of some designs, by their path. */
+    static Map<String, String> services(Collection<OwnDesign> designs) {
         Map<String, String> files = new TreeMap<>();
-        task.provides().forEach((service, provider) -> files.put("META-INF/services/" + service, provider + "\n"));
+        for (OwnDesign design : designs) {
+            design.task
+                    .provides()
+                    .forEach((service, provider) ->
+                            files.merge("META-INF/services/" + service, provider + "\n", String::concat));
+        }
         return files;
+    }
+
+    /** Whether servers run this design for new data. They need an engine that frees space, which only week 3's must. */
+    boolean suitsServers() {
+        return week == Week.WEEK3 || week.hasNodes();
     }
 
     /** Tells the student that this design runs. */
     String note() {
         return task.name() + ": your own design, from " + copy.named() + ", replaces the guided "
                 + (week.hasNodes() ? "node" : "engine");
+    }
+
+    /**
+     * Tells the student what a server does with each of their designs.
+     *
+     * @param designs in the order of their weeks
+     */
+    static List<String> notesForServers(List<OwnDesign> designs) {
+        String engine = designs.stream()
+                .filter(design -> design.week == Week.WEEK3)
+                .map(design -> design.task.name())
+                .findFirst()
+                .orElse("the engine week3");
+        return designs.stream()
+                .map(design -> design.suitsServers()
+                        ? design.note()
+                        : design.task.name() + ": opens only its existing stores, because it does not compact; new stores use "
+                                + engine)
+                .toList();
+    }
+
+    /** Returns what the student reads when all stages have passed. */
+    static List<String> afterPassing(Week week, Task task) {
+        List<String> lines = new ArrayList<>(List.of("Your " + task.name() + " counts as " + week + "."));
+        lines.add(
+                switch (week) {
+                    case WEEK1, WEEK2 -> "--mine runs it. Servers need an engine that compacts, which week3 builds.";
+                    default -> "--mine, your servers and the export now use it, and say so.";
+                });
+        Week next = Week.values()[week.ordinal() + 1];
+        lines.add("");
+        lines.add("Next: ./kv learn start " + next);
+        switch (next) {
+            case WEEK2 -> lines.add("Then, to continue from an empty file: ./kv learn start week2 own-lsm");
+            case WEEK3 -> lines.add("Then, to continue with your tree: ./kv learn start week3 own-leveled");
+            default -> {}
+        }
+        return lines;
     }
 
     /** Whether all stages have passed since it was a stub. Later weeks and the export wait for that. */

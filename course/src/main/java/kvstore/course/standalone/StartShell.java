@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.ServiceLoader;
 import kvstore.Durability;
 import kvstore.codec.Printable;
+import kvstore.directory.DataDirectory;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
@@ -37,16 +38,27 @@ public final class StartShell {
             System.err.println("usage: java -jar target/store.jar [DIRECTORY [MEMTABLE_BYTES, 1 to 999999999]]");
             System.exit(2);
         }
-        StoreFactory factory = ServiceLoader.load(StoreFactory.class).iterator().next();
         boolean succeeded;
         try (ManagedStore store = ManagedStore.open(
-                factory, Path.of(directory), new PlainDisk(), Long.parseLong(limit), Durability.SYNC)) {
+                engineOf(Path.of(directory)), Path.of(directory), new PlainDisk(), Long.parseLong(limit), Durability.SYNC)) {
             succeeded = run(store, System.in, System.out);
         } catch (IOException | IllegalArgumentException | UnsupportedOperationException e) {
             System.err.println("store: " + reason(e));
             succeeded = false;
         }
         System.exit(succeeded ? 0 : 1);
+    }
+
+    /** Returns the registered engine that has created a store, or else the first. */
+    private static StoreFactory engineOf(Path directory) throws IOException {
+        ServiceLoader<StoreFactory> engines = ServiceLoader.load(StoreFactory.class);
+        String owner = DataDirectory.engineOf(directory, new PlainDisk()).orElse("");
+        for (StoreFactory engine : engines) {
+            if (engine.name().equals(owner)) {
+                return engine;
+            }
+        }
+        return engines.iterator().next();
     }
 
     /** Returns whether all commands succeeded. Continues after a failed write, because reads still work. */

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kvstore.Durability;
 import kvstore.io.Disk;
@@ -81,6 +82,28 @@ class FsyncBudgetTest {
                     .as("writes that failed, when only the first writer's fsync succeeded")
                     .isEqualTo(FsyncWorkload.WRITERS - 1);
             assertThat(failures).hasOnlyElementsOfType(IOException.class);
+        }
+    }
+
+    @Test
+    void uncheckedExceptionFailsItsWritesAndBlocksNoLaterOne() throws IOException {
+        AtomicInteger allowedCalls = new AtomicInteger(1);
+        try (ManagedStore store = open(workload.disk())) {
+            BatchWriter writer = GroupCommit.around(batch -> {
+                synchronized (storeLock) {
+                    if (allowedCalls.getAndDecrement() <= 0) {
+                        throw new IllegalStateException("the test makes the store throw an unchecked exception");
+                    }
+                    store.write(batch);
+                }
+            });
+            workload.runRound(writer, 0);
+            allowedCalls.set(FsyncWorkload.WRITERS);
+            workload.runRound(writer, 1);
+
+            assertThat(workload.calls().stream().filter(call -> call.failure().isPresent()).count())
+                    .as("writes that failed, when the store threw for fifteen writers and then worked again")
+                    .isEqualTo(FsyncWorkload.WRITERS - 1);
         }
     }
 

@@ -2,6 +2,7 @@ package kvstore.simple.server;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
@@ -12,15 +13,17 @@ import kvstore.directory.DataDirectory;
 import kvstore.simple.leveled.SimpleLeveledEngine;
 
 /**
- * The engine of the servers: the student's own design if one is registered as a service, and otherwise the leveled
- * engine. An existing store stays with the engine that created it, because their formats differ.
+ * The engine of the servers. A new store gets an engine that compacts: the student's own design of week 3 if that is
+ * registered as a service, and otherwise the leveled engine. An existing store stays with the engine that created it.
  */
 public final class ServerEngine implements StorageEngine {
     private final StorageEngine leveled = new SimpleLeveledEngine();
-    private final Optional<StorageEngine> own = ServiceLoader.load(StorageEngine.class).stream()
+    private final List<StorageEngine> own = ServiceLoader.load(StorageEngine.class).stream()
             .filter(provider -> provider.type().getName().startsWith("kvstore.own."))
             .map(ServiceLoader.Provider::get)
-            .findFirst();
+            .toList();
+    private final StorageEngine forNewStores =
+            own.stream().filter(engine -> engine.week() == leveled.week()).findFirst().orElse(leveled);
 
     public ServerEngine() {}
 
@@ -31,7 +34,7 @@ public final class ServerEngine implements StorageEngine {
 
     @Override
     public String description() {
-        return own.orElse(leveled).description();
+        return forNewStores.description();
     }
 
     @Override
@@ -55,7 +58,10 @@ public final class ServerEngine implements StorageEngine {
     }
 
     private StorageEngine engineOf(Path directory, StoreOptions options) throws IOException {
-        boolean isLeveled = DataDirectory.engineOf(directory, options.disk()).equals(Optional.of(leveled.name()));
-        return isLeveled ? leveled : own.orElse(leveled);
+        Optional<String> owner = DataDirectory.engineOf(directory, options.disk());
+        if (owner.isEmpty()) {
+            return forNewStores;
+        }
+        return own.stream().filter(engine -> engine.name().equals(owner.get())).findFirst().orElse(leveled);
     }
 }
