@@ -60,7 +60,8 @@ final class ReportSettings {
         return outcome.contenders().stream()
                 .filter(entrant -> !entrant.remote() && entrant.engine().equals("simple-leveled") && percent > 0)
                 .findFirst()
-                .map(_ -> "week3 also compresses: " + percent + " % of each value is one repeated byte (--compressible)");
+                .map(_ ->
+                        "week3 also compresses: " + percent + " % of each value is one repeated byte (--compressible)");
     }
 
     private static String workload(LoadSettings load) {

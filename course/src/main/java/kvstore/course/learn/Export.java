@@ -101,10 +101,11 @@ public final class Export {
                     "the export is incomplete (" + Failures.message(e) + "); delete " + directory + ", and try again",
                     e);
         }
-        List<String> lines = new ArrayList<>(
-                List.of("Exported " + names(exported.stream()) + " to " + directory + ", in " + files.size() + " files."));
-        String unfinished =
-                names(weeks.stream().filter(week -> !week.blockedTests(weeks).isEmpty()).map(ExportedWeek::week));
+        List<String> lines = new ArrayList<>(List.of(
+                "Exported " + names(exported.stream()) + " to " + directory + ", in " + files.size() + " files."));
+        String unfinished = names(weeks.stream()
+                .filter(week -> !week.blockedTests(weeks).isEmpty())
+                .map(ExportedWeek::week));
         if (!unfinished.isEmpty()) {
             lines.add("Tests of " + unfinished + " need unfinished exercises, and are excluded in pom.xml.");
         }

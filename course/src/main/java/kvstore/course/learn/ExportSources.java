@@ -174,7 +174,8 @@ final class ExportSources {
         String main = design.week().module() + "/" + MAIN;
         add(
                 design.copy().module().resolve(MAIN),
-                isSource.or(name -> name.endsWith(".java") && !design.copy().origins().has(main + name)));
+                isSource.or(name ->
+                        name.endsWith(".java") && !design.copy().origins().has(main + name)));
         Path tests = design.copy().module().resolve(TEST);
         add(tests, isSource);
         Exercises.sources(tests, "").stream()

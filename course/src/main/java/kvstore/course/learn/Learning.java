@@ -159,7 +159,7 @@ public final class Learning {
             return List.of("Now run all stages together: ./kv learn check " + week + " " + task.exercise());
         }
         Authorship.record(copy, task, Authorship.Event.PASSED);
-        return List.of("--mine and the export now use your " + task.name() + ", and say so.");
+        return OwnDesign.afterPassing(week, task);
     }
 
     private List<String> allDone(Track track, WorkingCopy copy) throws IOException {

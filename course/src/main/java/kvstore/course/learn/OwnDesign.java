@@ -95,7 +95,8 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
         return designs.stream()
                 .map(design -> design.suitsServers()
                         ? design.note()
-                        : design.task.name() + ": opens only its existing stores, because it does not compact; new stores use "
+                        : design.task.name()
+                                + ": opens only its existing stores, because it does not compact; new stores use "
                                 + engine)
                 .toList();
     }

@@ -40,7 +40,11 @@ public final class StartShell {
         }
         boolean succeeded;
         try (ManagedStore store = ManagedStore.open(
-                engineOf(Path.of(directory)), Path.of(directory), new PlainDisk(), Long.parseLong(limit), Durability.SYNC)) {
+                engineOf(Path.of(directory)),
+                Path.of(directory),
+                new PlainDisk(),
+                Long.parseLong(limit),
+                Durability.SYNC)) {
             succeeded = run(store, System.in, System.out);
         } catch (IOException | IllegalArgumentException | UnsupportedOperationException e) {
             System.err.println("store: " + reason(e));

@@ -2,7 +2,9 @@ package kvstore.course.learn;
 
 import static kvstore.course.learn.Week.WEEK1;
 import static kvstore.course.learn.Week.WEEK2;
+import static kvstore.course.learn.Week.WEEK3;
 import static kvstore.course.learn.Week.WEEK4;
+import static kvstore.course.learn.Week.WEEK7;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,20 +12,26 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import kvstore.StoreOptions;
 import kvstore.cli.Run;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
+import kvstore.own.lsm.OwnLsmEngine;
 import kvstore.repeat.LongTest;
 import kvstore.simple.server.ServerEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a component that is written from an empty file reaches a copy, the commands, later weeks and the export. */
 class OwnDesignTest {
     private final Student student;
     private final Path root;
     private final Run run;
+    private final List<String> notes = new ArrayList<>();
 
     OwnDesignTest(@TempDir Path directory) throws IOException {
         student = new Student(directory);
@@ -124,15 +132,89 @@ class OwnDesignTest {
 
     @Test
     @LongTest
-    void serversUseADesignOnlyOnceItHasPassedAndKeepTheirExistingStores() throws Exception {
-        student.solve(WEEK2, WEEK4);
+    void serversUseAnOwnTreeOnlyOnceItCompactsAndKeepTheirExistingStores() throws Exception {
+        student.solve(WEEK2, WEEK3, WEEK4);
         write(WEEK2, "own/lsm/OwnLsm");
+        pass(WEEK2);
+        new OwnLsmEngine()
+                .open(student.directory().resolve("tree"), StoreOptions.defaults())
+                .close();
+        write(WEEK3, "own/leveled/OwnLeveled");
         assertThat(engineOfServer("old")).isEqualTo("simple-leveled");
+        assertThat(notes).anyMatch(note -> note.endsWith("new stores use the engine week3"));
 
-        assertThat(learn(WEEK2, "check", "own-lsm")).as(run::output).isZero();
+        pass(WEEK3);
 
-        assertThat(engineOfServer("new")).isEqualTo("own-lsm");
+        assertThat(engineOfServer("new")).isEqualTo("own-leveled");
         assertThat(engineOfServer("old")).isEqualTo("simple-leveled");
+        assertThat(engineOfServer("tree")).isEqualTo("own-lsm");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "WEEK1, own/map/OwnMap, 2",
+        "WEEK2, own/lsm/OwnLsm, 3",
+        "WEEK3, own/leveled/OwnLeveled, 4",
+        "WEEK7, own/raft/OwnRaft, 8"
+    })
+    void passedDesignCountsAsItsWeek(Week week, String entry, int next) throws IOException {
+        Learning.of(week, root).start(student.copy(week));
+        write(week, entry);
+        assertThat(CourseStatus.of(root, student.directory()).getLast()).contains("check " + week + " own-");
+
+        pass(week);
+
+        List<String> status = CourseStatus.of(root, student.directory());
+        assertThat(status).anyMatch(row -> row.startsWith(week + " ") && row.contains("counts as the week"));
+        assertThat(status.getLast()).startsWith("Next: ./kv learn start week" + next);
+    }
+
+    @Test
+    @LongTest
+    void debuggingExerciseWorksBesideADesignWithoutTheGuidedTables() throws IOException {
+        Learning.of(WEEK2, root).start(student.copy(WEEK2));
+        write(WEEK2, "own/lsm/OwnLsm");
+
+        assertThat(learn(WEEK2, "check", "debug-store")).isEqualTo(1);
+        assertThat(run.output()).contains("a state that never existed").doesNotContain(Task.NOT_DONE);
+
+        learn(WEEK2, "solution", "debug-store", "--put");
+        assertThat(learn(WEEK2, "check", "debug-store")).as(run::output).isZero();
+    }
+
+    @Test
+    @LongTest
+    void exportOfATreeWithoutCompactionCreatesStoresThatCompact() throws IOException {
+        Learning.of(WEEK2, root).start(student.copy(WEEK2));
+        write(WEEK2, "own/lsm/OwnLsm");
+        pass(WEEK2);
+        Path export = student.directory().resolve("export");
+
+        Export.write(root, student.directory(), export, notes::add);
+
+        assertThat(export.resolve("src/main/resources/META-INF/services/kvstore.simple.adapter.StoreFactory"))
+                .hasContent("kvstore.simple.leveled.SimpleLeveledFactory\nkvstore.own.lsm.OwnLsmEngine");
+        assertThat(export.resolve("src/main/java/kvstore/simple/lsm/MemTable.java"))
+                .content()
+                .doesNotContain(Task.NOT_DONE);
+        assertThat(notes).anyMatch(note -> note.endsWith("new stores use the engine week3"));
+    }
+
+    @Test
+    @LongTest
+    void exportOfOwnDesignsAloneStartsTheirServers() throws IOException {
+        for (Week week : List.of(WEEK3, WEEK7)) {
+            Learning.of(week, root).start(student.copy(week));
+            write(week, week == WEEK3 ? "own/leveled/OwnLeveled" : "own/raft/OwnRaft");
+            pass(week);
+        }
+        Path export = student.directory().resolve("export");
+
+        Export.write(root, student.directory(), export, notes::add);
+
+        assertThat(export.resolve("pom.xml")).content().contains("GroupMain");
+        assertThat(export.resolve("src/main/resources/META-INF/services/kvstore.StorageEngine"))
+                .hasContent("kvstore.own.leveled.OwnLeveledEngine");
     }
 
     @Test
@@ -140,13 +222,13 @@ class OwnDesignTest {
     void exportRunsAPassedDesignAndHasItsTests() throws IOException {
         student.solve(WEEK1);
         write(WEEK1, "own/map/OwnMap");
-        Authorship.record(copy(WEEK1), Exercises.of(WEEK1, root).named("own-map"), Authorship.Event.PASSED);
+        pass(WEEK1);
         Path export = student.directory().resolve("export");
 
         Export.write(root, student.directory(), export, note -> {});
 
         assertThat(export.resolve("src/main/resources/META-INF/services/kvstore.simple.adapter.StoreFactory"))
-                .hasContent("kvstore.own.map.OwnMapEngine");
+                .hasContent("kvstore.own.map.OwnMapEngine\nkvstore.simple.map.SimpleMapFactory");
         assertThat(export.resolve("src/main/java/kvstore/own/map/Helper.java")).exists();
         assertThat(export.resolve("src/test/java/kvstore/own/map/OwnMapTest.java"))
                 .exists();
@@ -165,12 +247,17 @@ class OwnDesignTest {
         student.prepend(week, entry, task.name(), "new Helper();");
     }
 
+    private void pass(Week week) throws IOException {
+        Authorship.record(copy(week), Exercises.of(week, root).ownTask().orElseThrow(), Authorship.Event.PASSED);
+    }
+
     /** Opens a store as week 4's server would, and returns the engine that owns it. */
     private String engineOfServer(String name) throws Exception {
         Path store = student.directory().resolve(name);
         Exercises exercises = Exercises.of(WEEK4, root);
         EngineBuild build = new EngineBuild(exercises, copy(WEEK4), Track.MAIN);
         build.useOwnDesigns();
+        notes.addAll(build.notes());
         URL classes = build.compile().classes().get(0).toUri().toURL();
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader = new URLClassLoader(new URL[] {classes}, previous)) {
@@ -190,7 +277,10 @@ class OwnDesignTest {
         return WorkingCopy.in(student.copy(week), week, root);
     }
 
-    private int learn(Week week, String command, String task) {
-        return run.kv("learn", command, week.toString(), task, "--into=" + student.copy(week));
+    private int learn(Week week, String command, String task, String... options) {
+        List<String> words =
+                new ArrayList<>(List.of("learn", command, week.toString(), task, "--into=" + student.copy(week)));
+        words.addAll(List.of(options));
+        return run.kv(words.toArray(String[]::new));
     }
 }

@@ -65,7 +65,10 @@ public final class CompactionBounds {
                     byte[] from = batch.getFirst().key();
                     Map.Entry<byte[], KeyValue> first = live.ceilingEntry(from);
                     meter.takeFilesRead();
-                    requireEntry("a scan", first == null ? null : first.getValue(), store.scan(from).next());
+                    requireEntry(
+                            "a scan",
+                            first == null ? null : first.getValue(),
+                            store.scan(from).next());
                     filesByScan.add(meter.takeFilesRead());
                 }
             });
@@ -169,7 +172,8 @@ public final class CompactionBounds {
     private void requireAtMost(String what, double actual, double limit) {
         if (actual > limit) {
             String number = limit < 100 ? "%.2f" : "%,.0f";
-            throw failure(what + String.format(Locale.ROOT, ": " + number + ", but the contract allows " + number, actual, limit));
+            throw failure(what
+                    + String.format(Locale.ROOT, ": " + number + ", but the contract allows " + number, actual, limit));
         }
     }
 

@@ -43,8 +43,8 @@ public final class StoreContract {
     private static final String SHORT_SCRIPT = "a b e!, a c, a -b, flush, -a d!, b c, c, reopen, a!";
 
     /** Sixteen flushes of the same keys, so that a tree with bounded space and reads must merge. */
-    private static final String MERGING_SCRIPT = String.join(
-            ", ", Collections.nCopies(4, "a b c, flush, a -b!, flush, d -c, flush, -d -a e, flush"));
+    private static final String MERGING_SCRIPT =
+            String.join(", ", Collections.nCopies(4, "a b c, flush, a -b!, flush, d -c, flush, -d -a e, flush"));
 
     /** The kinds of crash state that are never sampled away: none, all, names and bytes. */
     private static final int BASIC_STATES = 4;

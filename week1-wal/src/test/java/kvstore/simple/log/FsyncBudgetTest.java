@@ -101,7 +101,9 @@ class FsyncBudgetTest {
             allowedCalls.set(FsyncWorkload.WRITERS);
             workload.runRound(writer, 1);
 
-            assertThat(workload.calls().stream().filter(call -> call.failure().isPresent()).count())
+            assertThat(workload.calls().stream()
+                            .filter(call -> call.failure().isPresent())
+                            .count())
                     .as("writes that failed, when the store threw for fifteen writers and then worked again")
                     .isEqualTo(FsyncWorkload.WRITERS - 1);
         }

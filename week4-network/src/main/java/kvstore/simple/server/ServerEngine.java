@@ -22,8 +22,10 @@ public final class ServerEngine implements StorageEngine {
             .filter(provider -> provider.type().getName().startsWith("kvstore.own."))
             .map(ServiceLoader.Provider::get)
             .toList();
-    private final StorageEngine forNewStores =
-            own.stream().filter(engine -> engine.week() == leveled.week()).findFirst().orElse(leveled);
+    private final StorageEngine forNewStores = own.stream()
+            .filter(engine -> engine.week() == leveled.week())
+            .findFirst()
+            .orElse(leveled);
 
     public ServerEngine() {}
 
@@ -62,6 +64,9 @@ public final class ServerEngine implements StorageEngine {
         if (owner.isEmpty()) {
             return forNewStores;
         }
-        return own.stream().filter(engine -> engine.name().equals(owner.get())).findFirst().orElse(leveled);
+        return own.stream()
+                .filter(engine -> engine.name().equals(owner.get()))
+                .findFirst()
+                .orElse(leveled);
     }
 }
