@@ -125,7 +125,12 @@ class LayersIT {
             .optionalLayer("sorted")
             .definedBy("kvstore.sorted..")
             .optionalLayer("simple")
-            .definedBy("kvstore.simple..", "kvstore.own.map", "kvstore.own.lsm", "kvstore.naive.tables")
+            .definedBy(
+                    "kvstore.simple..",
+                    "kvstore.own.map",
+                    "kvstore.own.lsm",
+                    "kvstore.own.leveled",
+                    "kvstore.naive.tables")
             .optionalLayer("map")
             .definedBy("kvstore.map..")
             .optionalLayer("wal")

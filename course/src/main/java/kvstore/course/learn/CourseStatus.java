@@ -129,7 +129,7 @@ public final class CourseStatus {
         }
         List<String> next = new ArrayList<>(NextStep.lines(exercises, open.get(), copy));
         next.add("Then: " + command("check", week, " " + open.get().name()));
-        return next;
+        return List.copyOf(next);
     }
 
     private void notePending(Week week, WorkingCopy copy) {

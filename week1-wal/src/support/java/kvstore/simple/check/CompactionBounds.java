@@ -48,7 +48,7 @@ public final class CompactionBounds {
                 KeyValue put = new KeyValue(i % 2 == 0 ? old : noise(400), noise(600));
                 write(store, i % 2 == 0 ? List.of(put) : List.of(new KeyValue(old, null), put));
                 entries.set(at, put);
-                requireAtMost("bytes in files after write " + i, disk.usedBytes(), 4 * 250 * 1000);
+                requireAtMost("bytes in files after write " + i, (double) disk.usedBytes(), 4 * 250 * 1000);
             }
             requireContents(store);
         }
@@ -93,7 +93,7 @@ public final class CompactionBounds {
             history.add("200 gets of missing keys, which may load indexes and filters, and then 500 more");
             filesPerGet(store, missing(200));
             requireAtMost("files read per get of a missing key", filesPerGet(store, missing(500)), 0.2);
-            requireAtMost("bytes read by recover() and these gets", meter.bytesRead() - start, 1 << 20);
+            requireAtMost("bytes read by recover() and these gets", (double) (meter.bytesRead() - start), 1 << 20);
 
             history.add("gets of all stored keys");
             requireAtMost("files read per get of a stored key", filesPerGet(store, entries), 1.2);
