@@ -109,7 +109,10 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
                     case WEEK1, WEEK2 -> "--mine runs it. Servers need an engine that compacts, which week3 builds.";
                     default -> "--mine, your servers and the export now use it, and say so.";
                 });
-        Week next = Week.values()[week.ordinal() + 1];
+        Week next = Week.ofOwnStore().stream()
+                .filter(later -> later.compareTo(week) > 0)
+                .findFirst()
+                .orElseThrow();
         lines.add("");
         lines.add("Next: ./kv learn start " + next);
         switch (next) {
