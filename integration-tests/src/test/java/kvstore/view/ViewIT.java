@@ -52,12 +52,12 @@ class ViewIT {
                 .start();
     }
 
-    private static String addressOf(Process view) throws IOException {
+    static String addressOf(Process view) throws IOException {
         return String.valueOf(
                 new BufferedReader(new InputStreamReader(view.getInputStream(), StandardCharsets.UTF_8)).readLine());
     }
 
-    private static List<String> command(String... arguments) {
+    static List<String> command(String... arguments) {
         List<String> command =
                 ShortLivedJvm.command("-Xmx256m", "-cp", System.getProperty("java.class.path"), "kvstore.cli.Main");
         command.addAll(List.of(arguments));
@@ -229,7 +229,7 @@ class ViewIT {
         browser.run("document.getElementById('key').value = ''");
         browser.click("#lookup button");
 
-        awaitText("path-result", "a key has at least one byte");
+        awaitText("path-result", "^a key has at least one byte$");
     }
 
     @ParameterizedTest
@@ -244,6 +244,84 @@ class ViewIT {
         assertThat(browser.run("return document.getElementById('compact').hidden")
                         .getAsBoolean())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {PHONE, 1280})
+    void engineOfAWeekShowsItsFlushAndTheTableThatAReadSearched(int width) throws IOException {
+        browser.look(width, 844, false);
+        choose("workload", "fillseq");
+        choose("engine", "week2");
+
+        browser.click("#play");
+        awaitText("events", "sstable_0");
+        pause();
+
+        browser.run("document.getElementById('key').value = '0000000000000000'");
+        browser.click("#lookup button"); // only once: the table keeps the chunk that it read last
+        awaitText("path-result", "found");
+        assertThat(browser.text("#path")).contains("sstable_0");
+    }
+
+    @Test
+    void engineOfWeek1IsShownAsAMapThatFsyncsEachWrite() throws IOException {
+        browser.look(PHONE, 844, false);
+
+        choose("engine", "week1");
+
+        assertThat(browser.text("#about")).endsWith("durability sync");
+        assertThat(browser.text("#levels")).startsWith("This engine has none");
+    }
+
+    @Test
+    void flushOfAnIdleStoreIsExplainedWhereItHappens() throws IOException {
+        browser.look(PHONE, 844, false);
+
+        assertThat(browser.text("#idle")).contains("flushes a memtable that is not full");
+        choose("engine", "lsm");
+        assertThat(browser.text("#idle")).isEmpty();
+    }
+
+    @Test
+    void compactWithNothingToMergeSaysSo() throws IOException {
+        browser.click("#compact");
+
+        awaitText("events", "nothing to merge");
+    }
+
+    @Test
+    void onALaptopTheEventsAreInSightOfTheButtons() throws IOException {
+        browser.look(1280, 800, false);
+        step();
+
+        browser.click("#flush");
+
+        awaitText("events", "frozen: 1 entry,");
+        assertThat(browser.run("return scrollY + document.getElementById('events').getBoundingClientRect().bottom")
+                        .getAsDouble())
+                .isLessThan(800);
+    }
+
+    @Test
+    void suspendedProgramIsReportedInsteadOfItsLastRate() throws Exception {
+        browser.look(PHONE, 844, false);
+
+        signal(view, "STOP");
+        try {
+            awaitText("offline", "does not respond");
+            assertThat(browser.text("#rate")).isEqualTo("–");
+        } finally {
+            signal(view, "CONT");
+        }
+
+        browser.await("document.getElementById('offline').hidden");
+    }
+
+    static void signal(Process process, String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     @Test

@@ -14,9 +14,10 @@ final class EventText {
             case StoreEvent.MemtableFrozen frozen ->
                 String.format(
                         Locale.ROOT,
-                        "memtable of log %d frozen: %,d entries, %s",
+                        "memtable of log %d frozen: %,d %s, %s",
                         frozen.log(),
                         frozen.versions(),
+                        frozen.versions() == 1 ? "entry" : "entries",
                         ByteSize.rounded(frozen.bytes()));
             case StoreEvent.FlushBegun begun ->
                 "flush of log " + begun.log() + " begins: " + ByteSize.rounded(begun.bytes());

@@ -104,6 +104,11 @@ final class LiveEvents implements StoreListener {
         notifyAll();
     }
 
+    /** Returns the number of events so far. */
+    synchronized long count() {
+        return count;
+    }
+
     /** Returns the recent events, oldest first. */
     synchronized List<LiveEvent> last() {
         return new ArrayList<>(last);

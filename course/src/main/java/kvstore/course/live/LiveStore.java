@@ -132,7 +132,13 @@ final class LiveStore implements Closeable {
 
     /** Schedules a full compaction in the background. */
     void compact() throws BusyException {
-        chore("compaction", () -> store.compact(KeyRange.all()));
+        chore("compaction", () -> {
+            long before = happenings.count();
+            store.compact(KeyRange.all());
+            if (happenings.count() == before) {
+                note("compaction: there is nothing to merge");
+            }
+        });
     }
 
     @FunctionalInterface

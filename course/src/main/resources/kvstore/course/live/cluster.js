@@ -12,6 +12,7 @@ const size = bytes => {
 const since = millis => millis >= 3600000 ? Math.floor(millis / 3600000) + ' h'
   : millis >= 60000 ? Math.floor(millis / 60000) + ' min' : Math.floor(millis / 1000) + ' s';
 const PAUSE_MILLIS = 1000;
+const TIMEOUT_MILLIS = 10000;
 const MOST_EVENTS = 100;
 
 let before = null;             // the last picture
@@ -118,11 +119,13 @@ function showNothing(verdict, why) {
 
 async function look() {
   try {
-    const answer = await fetch('cluster');
+    const answer = await fetch('cluster', {signal: AbortSignal.timeout(TIMEOUT_MILLIS)});
     const body = await answer.json();
     if (answer.ok) show(body); else showNothing('The cluster cannot be seen', body.error);
   } catch (e) {
-    showNothing('No connection', 'The program has ended; start it again and open the address that it prints.');
+    showNothing('No connection', e.name === 'TimeoutError'
+      ? 'The program does not respond. It is suspended, or still waits for the nodes.'
+      : 'The program has ended; start it again and open the address that it prints.');
   }
   setTimeout(look, PAUSE_MILLIS);
 }

@@ -99,6 +99,7 @@ function showLog() {
 }
 
 function showMemtables() {
+  $('idle').hidden = state.engine !== 'leveled' || !state.mayWrite;
   const flushing = new Set(state.work.filter(w => w.kind === 'flush').map(w => w.log));
   $('memtables').replaceChildren(...state.memtables.map((memtable, i) => {
     const part = element('div', 'part memtable' + (flushing.has(memtable.log) && i > 0 ? ' busy' : ''));
@@ -221,8 +222,9 @@ function refuseKey(why) {
 
 async function lookUp(event) {
   event.preventDefault();
-  if (new TextEncoder().encode($('key').value).length > maxKeyBytes) {
-    refuseKey('a key has at most ' + number(maxKeyBytes) + ' bytes');
+  const keyBytes = new TextEncoder().encode($('key').value).length;
+  if (keyBytes === 0 || keyBytes > maxKeyBytes) {
+    refuseKey(keyBytes === 0 ? 'a key has at least one byte' : 'a key has at most ' + number(maxKeyBytes) + ' bytes');
     return;
   }
   try {
