@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rolling upgrade from the previous release, 0.7.0, and the rollback to it. */
+/** A rolling upgrade from the previous release, 0.8.0, and the rollback to it. */
 @LongTest
 @Timeout(900)
 class RollingUpgradeIT {
@@ -66,13 +66,13 @@ class RollingUpgradeIT {
                 load.awaitMore();
                 assertThat(kv(TODAY, "cluster", "set", "format", "hold")).contains("format changes are held");
             });
-            assertThat(status(TODAY)).contains("rollback: to 0.7.0 or later; format changes are held");
+            assertThat(status(TODAY)).contains("rollback: to 0.8.0 or later; format changes are held");
             assertRenameWorks(cluster.node("n1"));
             assertThat(kv(TODAY, "etcd", "enable")).contains("is enabled");
 
             replaceAll(released, load::awaitMore);
 
-            assertThat(status(released)).contains("rollback: to 0.7.0 or later");
+            assertThat(status(released)).contains("rollback: to 0.8.0 or later");
             System.out.println("a rolling upgrade and the way back: " + load.stopAndCheck());
             assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
         } catch (Exception | AssertionError e) {
@@ -88,9 +88,9 @@ class RollingUpgradeIT {
         LocalNode node = cluster.node("n1");
 
         Eventually.isTrue(
-                () -> Files.readString(node.directory().resolve("NODE")).startsWith("kvstore node format 8"));
+                () -> Files.readString(node.directory().resolve("NODE")).startsWith("kvstore node format 9"));
 
-        assertThat(status(TODAY)).contains("rollback: to 0.8.0 or later");
+        assertThat(status(TODAY)).contains("rollback: to 0.9.0 or later");
         stop(node);
         assertThat(start(node, released).waitFor()).isNotZero();
     }
@@ -160,7 +160,7 @@ class RollingUpgradeIT {
     }
 
     private static Path releasedJar() {
-        Path released = RELEASES.resolve("c1cfe453.jar");
+        Path released = RELEASES.resolve("07f1f14c.jar");
         if (!Files.exists(released)) {
             Programs.skip(
                     "the rolling upgrade", "there is no " + released + "; integration-tests/install-tools builds it");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class SystemdIT {
-    private static final String RELEASED = "c1cfe453";
+    private static final String RELEASED = "07f1f14c";
     private static final String CURRENT = "current";
     private static final String MAIN_PID = "systemctl show --value --property MainPID ";
 

@@ -56,21 +56,20 @@ public record CrashModelCheck(List<String> objections, long asWritten, long lost
         }
 
         private void note(DiskOperation operation) {
-            if (operation instanceof DiskOperation.Append append) {
-                appendsPending
-                        .computeIfAbsent(append.file(), file -> new ArrayList<>())
-                        .add(append);
-            } else if (operation instanceof DiskOperation.Truncate cut) {
-                shortest.merge(cut.file(), cut.length(), Math::min);
-            } else if (operation instanceof DiskOperation.Create create) {
-                noteName(create.path(), OptionalLong.of(create.file()));
-            } else if (operation instanceof DiskOperation.Link link) {
-                noteName(link.link(), OptionalLong.of(link.file()));
-            } else if (operation instanceof DiskOperation.Delete delete) {
-                noteName(delete.path(), OptionalLong.empty());
-            } else if (operation instanceof DiskOperation.Rename rename) {
-                noteName(rename.from(), OptionalLong.empty());
-                noteName(rename.to(), OptionalLong.of(rename.file()));
+            switch (operation) {
+                case DiskOperation.Append append ->
+                    appendsPending
+                            .computeIfAbsent(append.file(), _ -> new ArrayList<>())
+                            .add(append);
+                case DiskOperation.Truncate cut -> shortest.merge(cut.file(), cut.length(), Math::min);
+                case DiskOperation.Create(Path path, long file) -> noteName(path, OptionalLong.of(file));
+                case DiskOperation.Link link -> noteName(link.link(), OptionalLong.of(link.file()));
+                case DiskOperation.Delete(Path path) -> noteName(path, OptionalLong.empty());
+                case DiskOperation.Rename(Path from, Path to, long file) -> {
+                    noteName(from, OptionalLong.empty());
+                    noteName(to, OptionalLong.of(file));
+                }
+                case DiskOperation.CreateDirectory _, DiskOperation.Force _, DiskOperation.ForceDirectory _ -> {}
             }
         }
 

@@ -11,16 +11,18 @@ public final class OperationText {
 
     /** Describes an operation in full detail. */
     public static String of(DiskOperation operation) {
-        if (operation instanceof DiskOperation.Append append) {
-            return "append " + append.length() + " bytes at " + append.offset() + " to " + name(append.path());
-        }
-        if (operation instanceof DiskOperation.Truncate truncate) {
-            return "cut " + name(truncate.path()) + " to " + truncate.length() + " bytes";
-        }
-        if (operation instanceof DiskOperation.Rename rename) {
-            return "rename " + name(rename.from()) + " to " + name(rename.to());
-        }
-        return plain(operation);
+        return switch (operation) {
+            case DiskOperation.Append append ->
+                "append " + append.length() + " bytes at " + append.offset() + " to " + name(append.path());
+            case DiskOperation.Truncate cut -> "cut " + name(cut.path()) + " to " + cut.length() + " bytes";
+            case DiskOperation.Rename rename -> "rename " + name(rename.from()) + " to " + name(rename.to());
+            case DiskOperation.CreateDirectory create -> "create directory " + name(create.directory());
+            case DiskOperation.Create create -> "create " + name(create.path());
+            case DiskOperation.Force force -> "force " + name(force.path());
+            case DiskOperation.Link link -> "link " + name(link.link());
+            case DiskOperation.Delete delete -> "delete " + name(delete.path());
+            case DiskOperation.ForceDirectory force -> "force directory " + name(force.directory());
+        };
     }
 
     /**
@@ -31,31 +33,9 @@ public final class OperationText {
             case DiskOperation.Append append -> "append to " + name(append.path());
             case DiskOperation.Truncate truncate -> "cut " + name(truncate.path());
             case DiskOperation.Rename rename -> "rename to " + name(rename.to());
-            default -> plain(operation);
+            default -> of(operation);
         };
         return NUMBER.matcher(text).replaceAll(number -> number.group().startsWith("_") ? "_N." : "-N");
-    }
-
-    private static String plain(DiskOperation operation) {
-        if (operation instanceof DiskOperation.CreateDirectory create) {
-            return "create directory " + name(create.directory());
-        }
-        if (operation instanceof DiskOperation.Create create) {
-            return "create " + name(create.path());
-        }
-        if (operation instanceof DiskOperation.Force force) {
-            return "force " + name(force.path());
-        }
-        if (operation instanceof DiskOperation.Link link) {
-            return "link " + name(link.link());
-        }
-        if (operation instanceof DiskOperation.Delete delete) {
-            return "delete " + name(delete.path());
-        }
-        if (operation instanceof DiskOperation.ForceDirectory force) {
-            return "force directory " + name(force.directory());
-        }
-        return operation.kind().toString();
     }
 
     private static String name(Path path) {

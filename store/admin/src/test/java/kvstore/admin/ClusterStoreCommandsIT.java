@@ -15,11 +15,11 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
+import java.util.stream.Stream;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.cli.Run;
-import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.Member;
@@ -56,13 +56,17 @@ class ClusterStoreCommandsIT {
     }
 
     private static ClusterNode startNode(Path home) throws IOException {
-        Member self = Member.newBuilder()
-                .setId("n1-000001")
+        Member self = member("n1");
+        ClusterNode.create(home, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
+        return ClusterNode.start(home, StoreOptions.defaults());
+    }
+
+    private static Member member(String name) throws IOException {
+        return Member.newBuilder()
+                .setId(name + "-000001")
                 .setAddress("127.0.0.1:" + FreePorts.one())
                 .setLogAddress("127.0.0.1:" + FreePorts.one())
                 .build();
-        ClusterNode.create(home, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
-        return ClusterNode.start(home, StoreOptions.defaults());
     }
 
     @AfterAll
@@ -211,33 +215,43 @@ class ClusterStoreCommandsIT {
 
     @Test
     void endOfAHoldAnnouncesTheEndOfTheRollbackAndTheNodeLogsIt() throws Exception {
-        Path home = Files.createDirectories(directory.resolve("held"));
-        Files.createFile(home.resolve("FORMAT_HOLD"));
-        try (ClusterNode first = startNode(home)) {
+        List<Member> members = List.of(member("n1"), member("n2"), member("n3"));
+        List<Path> homes = members.stream()
+                .map(member -> directory.resolve("held").resolve(member.getId()))
+                .toList();
+        UUID cluster = UUID.randomUUID();
+        UUID group = UUID.randomUUID();
+        for (int i = 0; i < members.size(); i++) {
+            ClusterNode.create(homes.get(i), cluster, group, members.get(i), members, RealDisk.instance());
+        }
+        // The version cannot rise before the third node has reported.
+        try (ClusterNode first = ClusterNode.start(homes.get(0), StoreOptions.defaults());
+                var _ = ClusterNode.start(homes.get(1), StoreOptions.defaults())) {
             Run run = run().variable("KV_CONNECT", first.address());
             assertThat(run.kv("cluster", "set", "format", "hold"))
                     .as(run::errors)
                     .isZero();
-            assertThat(run.output()).contains("rollback: to 0.7.0 or later; format changes are held");
+            assertThat(run.output()).contains("rollback: to 0.8.0 or later; format changes are held");
         }
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         StreamHandler warnings = new StreamHandler(log, new SimpleFormatter());
         warnings.setLevel(Level.WARNING);
-        NodeIdentity.read(home, RealDisk.instance()).withFormat(1).write(home, RealDisk.instance());
         Logger.getLogger("").addHandler(warnings);
-        try (ClusterNode upgraded = ClusterNode.start(home, StoreOptions.defaults())) {
+        try (ClusterNode upgraded = ClusterNode.start(homes.get(0), StoreOptions.defaults());
+                var _ = ClusterNode.start(homes.get(1), StoreOptions.defaults());
+                var _ = ClusterNode.start(homes.get(2), StoreOptions.defaults())) {
             Run run = run().variable("KV_CONNECT", upgraded.address());
 
             assertThat(run.kv("cluster", "set", "format", "auto"))
                     .as(run::errors)
                     .isZero();
 
-            assertThat(run.output()).contains("the rollback to 0.7.0 ends").doesNotContain("0.7.0 or later");
+            assertThat(run.output()).contains("the rollback to 0.8.0 ends").doesNotContain("0.8.0 or later");
             Eventually.isTrue(() -> {
                 warnings.flush();
-                return log.toString(Charset.defaultCharset()).contains("is now 9, which ends the rollback");
+                return log.toString(Charset.defaultCharset()).contains("is now 10, which ends the rollback");
             });
-            assertThat(log.toString(Charset.defaultCharset())).containsOnlyOnce("ends the rollback");
+            assertThat(log.toString(Charset.defaultCharset())).containsOnlyOnce("ends the rollback: " + homes.get(0));
         } finally {
             Logger.getLogger("").removeHandler(warnings);
         }
@@ -250,7 +264,7 @@ class ClusterStoreCommandsIT {
         assertThat(run.kv("cluster", "set", "format", "hold")).as(run::errors).isZero();
         try {
             assertThat(run.kv("cluster", "status")).isZero();
-            assertThat(run.output()).containsPattern("rollback: to 0.8.0 or later; format changes are held");
+            assertThat(run.output()).containsPattern("rollback: to 0.9.0 or later; format changes are held");
         } finally {
             assertThat(run.kv("cluster", "set", "format", "auto")).isZero();
         }

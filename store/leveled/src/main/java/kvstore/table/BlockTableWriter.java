@@ -30,7 +30,7 @@ public final class BlockTableWriter {
         FAILED
     }
 
-    /** Selects format 2 whatever the size of the table, which release 0.7.0 can read. */
+    /** Selects format 2 whatever the size of the table. */
     public static final long UNPARTITIONED = 0;
 
     /** Enough for two million keys. Even with a last partition, the filter builder then keeps all hashes. */

@@ -39,21 +39,23 @@ public final class LogVerifier {
         try (LogReader reader = LogReader.open(disk, file).allowingRanges(allowsRanges)) {
             while (true) {
                 ReadResult result = reader.next();
-                if (result instanceof ReadResult.Batch) {
-                    records++;
-                } else if (result instanceof ReadResult.Mark mark) {
-                    note = mark.sound()
-                            ? note
-                            : "damaged mark at offset " + mark.offset() + ", where no operation is missing";
-                } else if (reader.nextSequence() <= durable) {
-                    String found = result instanceof ReadResult.TornTail ? "no whole record" : "the end of the log";
-                    throw LogChain.endsTooEarly(file, reader.position(), reader.nextSequence(), found);
-                } else if (result instanceof ReadResult.TornTail tail) {
-                    note = "torn tail of " + tail.bytes() + " bytes at offset " + tail.offset() + " (" + tail.why()
-                            + "), which the next open cuts off";
-                    return new FileReport(file, KIND, bytes, records, note, Optional.empty());
-                } else if (result instanceof ReadResult.EndOfLog) {
-                    return new FileReport(file, KIND, bytes, records, note, Optional.empty());
+                switch (result) {
+                    case ReadResult.Batch _ -> records++;
+                    case ReadResult.Mark(long offset, boolean sound) ->
+                        note = sound ? note : "damaged mark at offset " + offset + ", where no operation is missing";
+                    case ReadResult.TornTail _, ReadResult.EndOfLog _
+                    when reader.nextSequence() <= durable -> {
+                        String found = result instanceof ReadResult.TornTail ? "no whole record" : "the end of the log";
+                        throw LogChain.endsTooEarly(file, reader.position(), reader.nextSequence(), found);
+                    }
+                    case ReadResult.TornTail tail -> {
+                        note = "torn tail of " + tail.bytes() + " bytes at offset " + tail.offset() + " (" + tail.why()
+                                + "), which the next open cuts off";
+                        return new FileReport(file, KIND, bytes, records, note, Optional.empty());
+                    }
+                    case ReadResult.EndOfLog _ -> {
+                        return new FileReport(file, KIND, bytes, records, note, Optional.empty());
+                    }
                 }
             }
         } catch (CorruptionException e) {

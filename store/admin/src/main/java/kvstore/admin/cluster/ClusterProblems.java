@@ -258,7 +258,8 @@ final class ClusterProblems {
         return learner.status()
                 .filter(status -> learner.groups().stream()
                         .limit(1)
-                        .allMatch(first -> Health.of(status, first).allowsPromotion()))
+                        .allMatch(first -> Health.of(status).countsForQuorum()
+                                && Health.of(first).isIntact()))
                 .isPresent();
     }
 

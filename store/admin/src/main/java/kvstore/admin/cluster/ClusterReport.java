@@ -300,7 +300,7 @@ public final class ClusterReport {
                             .filter(GroupStatus::hasDamage)
                             .map(replica -> replica.getDamage().getFile())
                             .toList());
-            fields.put("disk_stalled", Health.hasStalledDisk(status));
+            fields.put("disk_stalled", Health.of(status).diskStalled());
             fields.put("joining", node.isJoining());
             fields.put(
                     "membership_conflicts",

@@ -95,7 +95,7 @@ final class GroupRisks {
         if (node.status().isEmpty()) {
             return Optional.of(state.isBeingReplaced(node) ? " is being replaced" : IS_MISSING);
         }
-        if (Health.hasStalledDisk(node.status().get())) {
+        if (Health.of(node.status().get()).diskStalled()) {
             return Optional.of(" has a disk that does not respond");
         }
         return switch (quorum.stateOn(node.status().get())) {

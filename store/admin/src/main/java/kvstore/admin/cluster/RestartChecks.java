@@ -80,7 +80,7 @@ public final class RestartChecks {
             return "first start " + String.join(", ", away);
         }
         for (NodeState node : state.nodes()) {
-            if (node.status().filter(Health::hasStalledDisk).isPresent()) {
+            if (node.status().map(Health::of).filter(Health::diskStalled).isPresent()) {
                 return "first check the disk of " + node.name();
             }
         }

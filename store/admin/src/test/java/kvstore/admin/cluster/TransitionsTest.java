@@ -29,7 +29,7 @@ class TransitionsTest {
     @Test
     void olderNodeIsHealthyUntilTheVersionRises() {
         addGroup("first", RestoreState.newBuilder());
-        nodes.getLast().setSoftware("0.7.0").setLogVersion(ClusterVersion.OLDEST);
+        nodes.getLast().setSoftware("0.8.0").setLogVersion(ClusterVersion.OLDEST);
         nodes.forEach(node -> node.getFormatBuilder().setRequiredLogVersion(ClusterVersion.OLDEST));
         assertThat(ClusterReport.of(state()).problems()).isEmpty();
         assertThat(FaultTolerance.of(state()).nodes()).isOne();
@@ -37,11 +37,11 @@ class TransitionsTest {
         nodes.getFirst()
                 .getFormatBuilder()
                 .setRequiredLogVersion(ClusterVersion.NEWEST)
-                .setOldestRelease("0.8.0");
+                .setOldestRelease("0.9.0");
 
         assertThat(ClusterReport.of(state()).problems())
-                .containsExactly("node n3 runs release 0.7.0, which is below the cluster version, so it is cut off;"
-                        + " start it with 0.8.0 or later");
+                .containsExactly("node n3 runs release 0.8.0, which is below the cluster version, so it is cut off;"
+                        + " start it with 0.9.0 or later");
         assertThat(FaultTolerance.of(state()).nodes()).isZero();
         assertThat(state().lacksQuorumWithout(
                                 MEMBERS.get(1).getId(), state().groups().getFirst()))

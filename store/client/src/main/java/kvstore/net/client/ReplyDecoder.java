@@ -211,15 +211,11 @@ public final class ReplyDecoder {
 
     /** Rethrows an unchecked exception. Returns a checked one as an {@link IOException} for the caller to throw. */
     static IOException thrown(Throwable failure) {
-        if (failure instanceof IOException declared) {
-            return declared;
-        }
-        if (failure instanceof RuntimeException undeclared) {
-            throw undeclared;
-        }
-        if (failure instanceof Error error) {
-            throw error;
-        }
-        return new IOException(failure.getMessage(), failure);
+        return switch (failure) {
+            case IOException declared -> declared;
+            case RuntimeException undeclared -> throw undeclared;
+            case Error error -> throw error;
+            default -> new IOException(failure.getMessage(), failure);
+        };
     }
 }

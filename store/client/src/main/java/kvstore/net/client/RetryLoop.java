@@ -5,7 +5,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kvstore.net.ConnectionLostException;
@@ -13,6 +12,7 @@ import kvstore.net.RefusedException;
 import kvstore.net.StoreConnection;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.ClientLoop;
+import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -125,8 +125,7 @@ public final class RetryLoop<T extends @Nullable Object> {
     }
 
     private void failed(Subchannel subchannel, Throwable thrown) {
-        Throwable failure =
-                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable failure = Failures.unwrap(thrown);
         if (!isTransient(failure)) {
             result.completeExceptionally(failure);
             return;

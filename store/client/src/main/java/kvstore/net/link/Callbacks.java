@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Helpers for fire-and-forget callbacks. Exceptions go to the thread's uncaught exception handler instead of being lost
  * in an unobserved future.
  */
-public class Callbacks {
-    /** Only for the deprecated alias in {@code kvstore.net}. */
-    protected Callbacks() {}
+public final class Callbacks {
+    private Callbacks() {}
 
     /** Invokes the callback with the future's value or failure. */
     public static <T extends @Nullable Object> void whenDone(

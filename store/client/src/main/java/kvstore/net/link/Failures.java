@@ -16,15 +16,14 @@ import kvstore.net.v1.Reply;
  * Converts between exceptions and protocol failures. A server sends a reason and a message, and the client throws what
  * a local store would have thrown.
  */
-public class Failures {
+public final class Failures {
     /**
      * The trailer of a request stream whose server has answered every request that it has executed. A request that
      * crossed the end of the stream was therefore not executed.
      */
     public static final Metadata.Key<String> DRAINED = Metadata.Key.of("kv-drained", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Only for the deprecated alias in {@code kvstore.net}. */
-    protected Failures() {}
+    private Failures() {}
 
     /** Converts an exception to the failure that the server sends. */
     public static Failure of(Throwable thrown) {
@@ -81,18 +80,13 @@ public class Failures {
     }
 
     private static Reason reason(Throwable failure) {
-        if (failure instanceof RefusedException refused) {
-            return refused.reason();
-        }
-        if (failure instanceof IllegalArgumentException) {
-            return Reason.INVALID;
-        }
-        if (failure instanceof UnsupportedOperationException) {
-            return Reason.UNSUPPORTED;
-        }
-        if (failure instanceof WritesStoppedException) {
-            return Reason.WRITES_STOPPED;
-        }
-        return failure instanceof CorruptionException ? Reason.CORRUPT : Reason.FAILED;
+        return switch (failure) {
+            case RefusedException refused -> refused.reason();
+            case IllegalArgumentException _ -> Reason.INVALID;
+            case UnsupportedOperationException _ -> Reason.UNSUPPORTED;
+            case WritesStoppedException _ -> Reason.WRITES_STOPPED;
+            case CorruptionException _ -> Reason.CORRUPT;
+            default -> Reason.FAILED;
+        };
     }
 }

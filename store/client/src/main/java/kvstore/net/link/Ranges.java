@@ -6,9 +6,8 @@ import kvstore.net.v1.Range;
 import kvstore.net.v1.ScanRequest;
 
 /** Converts key ranges to and from protocol messages. */
-public class Ranges {
-    /** Only for the deprecated alias in {@code kvstore.net}. */
-    protected Ranges() {}
+public final class Ranges {
+    private Ranges() {}
 
     public static Range of(KeyRange range) {
         Range.Builder message = Range.newBuilder();

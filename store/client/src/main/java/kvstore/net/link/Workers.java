@@ -11,15 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Thread pools for blocking disk work, which must stay off the network threads. */
-public class Workers {
+public final class Workers {
     private static final int IDLE_SECONDS = 10;
     private static final int CLOSE_SECONDS = 60;
 
     private static final int FEW_THREADS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
     private static final int MAX_COMPENSATING_THREADS = 1024;
 
-    /** Only for the deprecated alias in {@code kvstore.net}. */
-    protected Workers() {}
+    private Workers() {}
 
     /** Returns a fixed-size pool with an unbounded queue, for short tasks such as reads. */
     public static ExecutorService few(String name) {

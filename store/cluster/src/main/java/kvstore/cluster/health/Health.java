@@ -14,23 +14,38 @@ import kvstore.cluster.v1.ReplicaHealth;
  * @param isolated whether the client ports do not connect the replica to a quorum
  */
 public record Health(ReplicaHealth store, boolean diskStalled, boolean diskFull, boolean isolated) {
+    private static final Health FIT = new Health(ReplicaHealth.INTACT, false, false, false);
+    private static final Health DAMAGED = new Health(ReplicaHealth.DAMAGED, false, false, false);
+
     /** Reads the record from a reply to a probe. */
     public static Health of(ConfirmReply reply) {
         return new Health(reply.getHealth(), reply.getDiskStalled(), reply.getDiskFull(), reply.getQuorumUnreachable());
     }
 
-    /**
-     * Reads the record from a status. Free space and links count as healthy, because a replica keeps its data without
-     * them; a status reports both in more detail for the whole node.
-     */
-    public static Health of(NodeStatus node, GroupStatus replica) {
-        ReplicaHealth store = replica.hasDamage() ? ReplicaHealth.DAMAGED : ReplicaHealth.INTACT;
-        return new Health(store, hasStalledDisk(node), false, false);
+    /** Reads the record from a replica's status. */
+    public static Health of(GroupStatus replica) {
+        Health reported = replica.hasHealth()
+                ? of(replica.getHealth())
+                : new Health(ReplicaHealth.INTACT, replica.getDiskStalled(), false, false);
+        // A replica that has not started, or whose log is corrupt, has no store that would report the damage.
+        return replica.hasDamage() ? reported.worst(DAMAGED) : reported;
     }
 
-    /** Returns whether a node's disk hangs. Its replicas share that disk, so all of them are stalled. */
+    /** Returns the worst of each part among a node's replicas, which share its disk and its links. */
+    public static Health of(NodeStatus node) {
+        return node.getGroupsList().stream().map(Health::of).reduce(FIT, Health::worst);
+    }
+
     public static boolean hasStalledDisk(NodeStatus node) {
-        return node.getGroupsList().stream().anyMatch(GroupStatus::getDiskStalled);
+        return of(node).diskStalled;
+    }
+
+    private Health worst(Health other) {
+        return new Health(
+                store.compareTo(other.store) > 0 ? store : other.store,
+                diskStalled || other.diskStalled,
+                diskFull || other.diskFull,
+                isolated || other.isolated);
     }
 
     /** Returns a reply to a probe that carries this record. */
@@ -58,9 +73,22 @@ public record Health(ReplicaHealth store, boolean diskStalled, boolean diskFull,
         return !diskStalled;
     }
 
-    /** Returns whether a learner with this health may become a voter. */
-    public boolean allowsPromotion() {
+    /**
+     * Returns whether the replica can vote and has all its data, so that it may be promoted, repair another replica, or
+     * outlast one. It keeps its data without free space or links.
+     */
+    public boolean isIntact() {
         return countsForQuorum() && store == ReplicaHealth.INTACT;
+    }
+
+    /** Returns whether a node may receive a replica or a vote. Its free space is compared with each replica's size. */
+    public boolean allowsPlacement() {
+        return !diskStalled;
+    }
+
+    /** Returns whether a node can store a new term, and thus learn of the leader to which it forwards requests. */
+    public boolean followsLeader() {
+        return !diskStalled;
     }
 
     /** Returns this record with good links, and with the given state of the disk. */

@@ -208,7 +208,7 @@ final class Relocation {
     /** Returns the nodes that have started the group and can receive its data. */
     private Set<String> ready(Collection<String> missing) {
         return statusesOf(missing).values().stream()
-                .filter(status -> !Health.hasStalledDisk(status))
+                .filter(status -> Health.of(status).allowsPlacement())
                 .filter(status -> status.getGroupsList().stream()
                         .anyMatch(copy ->
                                 copy.getGroup().equals(group.id()) && copy.getRole() != GroupStatus.Role.STOPPED))

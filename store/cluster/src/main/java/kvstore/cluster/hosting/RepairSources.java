@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.StateSource;
-import kvstore.cluster.health.Fitness;
 import kvstore.cluster.health.Health;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.SnapshotFetcher;
@@ -69,7 +68,8 @@ public record RepairSources(
                     damaged++;
                 } else if (replica.getGroup().equals(group)
                         && !replica.getWithoutLog()
-                        && Health.of(node, replica).fitness() == Fitness.FIT) {
+                        && Health.of(node).countsForQuorum()
+                        && Health.of(replica).isIntact()) {
                     applied.put(peer, replica.getApplied());
                 }
             }

@@ -45,7 +45,7 @@ final class CatchUpProgress {
                 .findFirst()
                 .orElse(GroupStatus.getDefaultInstance());
         received = Math.max(received, replica.getDiskBytes() + replica.getApplied());
-        if (stalled.observe(received, Health.hasStalledDisk(node)).compareTo(stalledTimeout) > 0) {
+        if (stalled.observe(received, !Health.of(node).allowsPlacement()).compareTo(stalledTimeout) > 0) {
             return Optional.of("its disk does not respond; repair the disk, or use another machine");
         }
         return idle.observe(received, true).compareTo(idleTimeout) > 0

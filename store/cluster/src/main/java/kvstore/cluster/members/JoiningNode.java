@@ -121,7 +121,8 @@ public final class JoiningNode {
         Collections.rotate(inTurn, -1 - addresses.indexOf(failed));
         return inTurn.stream()
                 .filter(address -> NodeStatuses.at(List.of(address), member.contacts()).stream()
-                        .anyMatch(node -> !node.getGroups(0).getLeader().isEmpty() && !Health.hasStalledDisk(node)))
+                        .anyMatch(node -> !node.getGroups(0).getLeader().isEmpty()
+                                && Health.of(node).followsLeader()))
                 .findFirst()
                 .orElse(addresses.get(0));
     }

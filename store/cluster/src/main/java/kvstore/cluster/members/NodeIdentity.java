@@ -21,7 +21,7 @@ import kvstore.io.Disk;
  * {@linkplain MirroredFile mirrored}.
  *
  * <pre>
- * kvstore node format 7
+ * kvstore node format 8
  * cluster 8f14e45f-…                                   the same on all nodes
  * group c9f0f895-…                                     the Raft group whose data the directory holds
  * node n1-5f3a21 127.0.0.1:7401 127.0.0.1:7601         ID, address for clients and nodes, Raft address
@@ -39,10 +39,10 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     public static final String TEMPORARY_FILE = FileNames.temporary(FILE);
 
     /** The format of {@link ClusterVersion#OLDEST}, which older releases refuse. */
-    public static final int FORMAT = 7;
+    public static final int FORMAT = 8;
 
     /** The format once the cluster has reached {@link ClusterVersion#NEWEST}. */
-    public static final int NEWEST_FORMAT = 8;
+    public static final int NEWEST_FORMAT = 9;
 
     private static final String FIRST_LINE = "kvstore node format ";
 

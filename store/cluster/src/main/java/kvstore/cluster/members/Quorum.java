@@ -2,7 +2,6 @@ package kvstore.cluster.members;
 
 import java.util.Collection;
 import java.util.List;
-import kvstore.cluster.health.Fitness;
 import kvstore.cluster.health.Health;
 import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.v1.GroupStatus;
@@ -74,7 +73,9 @@ public final class Quorum {
 
     /** Returns whether a reachable node counts toward the quorum. */
     public boolean counts(NodeStatus node) {
-        return voters.contains(node.getNode()) && stateOn(node) == ReplicaState.WORKING && !Health.hasStalledDisk(node);
+        return voters.contains(node.getNode())
+                && stateOn(node) == ReplicaState.WORKING
+                && Health.of(node).countsForQuorum();
     }
 
     /** Returns whether a reachable node counts toward the quorum, and could also serve the group's data. */
@@ -82,7 +83,7 @@ public final class Quorum {
         return counts(node)
                 && node.getGroupsList().stream()
                         .anyMatch(replica -> replica.getGroup().equals(group)
-                                && Health.of(node, replica).fitness() == Fitness.FIT);
+                                && Health.of(replica).isIntact());
     }
 
     /** Returns whether too few of these nodes count toward the quorum and reach each other. False if the voters are unknown. */

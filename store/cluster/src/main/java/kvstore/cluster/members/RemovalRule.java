@@ -44,10 +44,11 @@ public final class RemovalRule {
     public boolean allowsRemoval(String group, String node, Collection<String> voters, Predicate<String> available) {
         boolean countsCorrupt = !works(group, node)
                 && nodes.keySet().stream().noneMatch(other -> works(group, other) && !isCorrupt(group, other));
-        Fitness worst = countsCorrupt ? Fitness.IMPAIRED : Fitness.FIT;
         return isMajority(
                 voters,
-                voter -> !voter.equals(node) && available.test(voter) && !worst.isBetterThan(fitness(group, voter)));
+                voter -> !voter.equals(node)
+                        && available.test(voter)
+                        && (countsCorrupt ? canVote(voter) : isHealthy(group, voter)));
     }
 
     /**
@@ -137,15 +138,18 @@ public final class RemovalRule {
     }
 
     private boolean isIntact(String group, String node) {
-        return works(group, node) && fitness(group, node) == Fitness.FIT;
+        return works(group, node) && isHealthy(group, node);
     }
 
-    /** A node that has not reported the replica is fit, because it has reported no fault either. */
-    private Fitness fitness(String group, String node) {
-        return Health.of(
-                        nodes.getOrDefault(node, NodeStatus.getDefaultInstance()),
-                        replica(group, node).orElse(GroupStatus.getDefaultInstance()))
-                .fitness();
+    /** A node that has not reported the replica is healthy, because it has reported no fault either. */
+    private boolean isHealthy(String group, String node) {
+        return canVote(node)
+                && replica(group, node).map(Health::of).map(Health::isIntact).orElse(true);
+    }
+
+    private boolean canVote(String node) {
+        return Health.of(nodes.getOrDefault(node, NodeStatus.getDefaultInstance()))
+                .countsForQuorum();
     }
 
     private Optional<GroupStatus> replica(String group, String node) {

@@ -92,7 +92,7 @@ public final class Voters {
         Members members = members();
         working.retainAll(peersWhere(peer -> members.isVoter(peer.member().getId())
                 ? peer.health().countsForQuorum()
-                : peer.health().allowsPromotion()));
+                : peer.health().isIntact()));
         return working;
     }
 

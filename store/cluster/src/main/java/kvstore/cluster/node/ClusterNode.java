@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -14,19 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.Contacts;
-import kvstore.cluster.group.GroupMember;
-import kvstore.cluster.group.Peers;
 import kvstore.cluster.hosting.Discovery;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.StartupRepair;
-import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.members.CloneDetector;
 import kvstore.cluster.members.CloneWatch;
-import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.JoiningNode;
 import kvstore.cluster.members.NodeIdentity;
-import kvstore.cluster.members.ReplacementRecord;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.NodeStatuses;
@@ -34,20 +28,16 @@ import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.ZoneFile;
 import kvstore.cluster.ratis.MemberFiles;
-import kvstore.cluster.ratis.RecordedMembers;
 import kvstore.cluster.requests.RedisFrontend;
 import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.CutOffRequest;
-import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.Disk;
-import kvstore.io.FileLockedException;
 import kvstore.net.Address;
 import kvstore.net.KvServer;
 import kvstore.net.link.Authentication;
-import kvstore.net.link.OpenFiles;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +50,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterNode implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
-    private static final String LOCK = "LOCK";
 
     private final NodeOptions options;
     private final Closeable lock;
@@ -74,8 +63,7 @@ public final class ClusterNode implements Closeable {
     private final KvServer server;
     private final LeadershipTransfer leadership;
     private final Balancer balancer;
-    private final CloneWatch clones;
-    private final Departure departure;
+    private final StopPolicy stops;
     private final NodeControl control;
 
     /** Created on request, at any time before the node is closed. */
@@ -97,31 +85,22 @@ public final class ClusterNode implements Closeable {
             CloneWatch clones,
             boolean joining)
             throws IOException {
-        this.clones = clones;
         Disk disk = store.disk();
         this.options = options;
         this.lock = lock;
         this.identity = identity;
         this.shared = shared;
         this.groups = new HostedGroups(directory, identity, store, shared, first);
-        this.departure = new Departure(identity.self(), directory, disk, groups, clones);
         this.experiments = new FaultInjection(first, shared);
         this.leadership = new LeadershipTransfer(groups);
         leadership.warmUp();
         this.balancer = new Balancer(groups, shared.forwarder(), new ZoneFile(directory, disk));
-        ClusterSettings settings = new ClusterSettings(first, directory, disk);
+        ClusterSettings settings = new ClusterSettings(first);
         this.status = new StatusReport(
-                directory,
-                disk,
-                identity,
-                groups,
-                leadership,
-                balancer,
-                experiments,
-                settings,
-                shared.room(),
-                clones.start());
+                directory, disk, identity, groups, leadership, balancer, experiments, shared.room(), clones.start());
         status.isInZone(options.zone());
+        Departure departure = new Departure(identity.self(), directory, disk, groups, clones);
+        this.stops = new StopPolicy(identity.self(), groups, status, clones, departure, ended::completeExceptionally);
         this.control = new NodeControl(groups, status, shared.room(), leadership);
         status.setJoin(joining ? JoiningNode.STARTED : JoinStatus.getDefaultInstance());
         this.service = new ClusterService(groups, shared);
@@ -143,7 +122,7 @@ public final class ClusterNode implements Closeable {
         });
         first.member().whenPlaced(housekeeping.repeat("cannot update the replicas on this node", this::updateReplicas));
         housekeeping.repeat("cannot discover nodes whose address has changed", discovery::look);
-        housekeeping.repeat("cannot check whether another node is running with the same identity", this::endIfCloned);
+        housekeeping.repeat("cannot check whether another node is running with the same identity", stops::checkClones);
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         groups.scrubber().start();
@@ -153,7 +132,6 @@ public final class ClusterNode implements Closeable {
                 "cannot mark the directory as incompatible with older releases",
                 () -> format.raiseFor(first.member().settings()));
         first.repeat("cannot check the cluster version", versions::check);
-        first.repeat("cannot replicate this node's hold of the cluster version", settings::adoptStoredHold);
         housekeeping.repeat("cannot finish the committed restore", new RestoreCompletion(groups)::check);
         housekeeping.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
     }
@@ -171,8 +149,8 @@ public final class ClusterNode implements Closeable {
         NodeIdentity identity =
                 NodeIdentity.readAndRepair(directory, options.store().disk());
         MemberFiles.requireAll(directory, options.store().disk());
-        Path files = filesOf(identity, directory);
-        List<Member> noted = Peers.nodes(RecordedMembers.of(files, identity.group()));
+        Path files = NodeDirectory.filesOf(identity, directory);
+        List<Member> noted = NodeDirectory.recordedMembers(identity, directory);
         List<NodeStatus> running = CloneDetector.refuse(
                 directory, identity, noted, options.others(), new Contacts(options.login(), options.timing()));
         ClusterVersion.requireCompatible(running.stream()
@@ -193,7 +171,7 @@ public final class ClusterNode implements Closeable {
                     System::nanoTime);
             Disk disk = shared.diskCalls().over(options.store().disk());
             DirectoryFormat format = new DirectoryFormat(identity, directory, disk, noted.isEmpty());
-            StoreOptions store = options.store().withDisk(disk).withPartitioning(format::allowsPartitionedTables);
+            StoreOptions store = options.store().withDisk(disk);
             HostedGroup first = new StartupRepair(files, identity, store, shared).openFirst();
             try {
                 return new ClusterNode(
@@ -210,23 +188,10 @@ public final class ClusterNode implements Closeable {
         }
     }
 
-    static Path filesOf(NodeIdentity identity, Path directory) {
-        return directory.resolve(identity.group().toString());
-    }
-
     /** Writes the identity file of one initial member of a new cluster. Start all members afterwards. */
     public static void create(Path directory, UUID cluster, UUID group, Member self, List<Member> all, Disk disk)
             throws IOException {
-        create(directory, new NodeIdentity(cluster, group, self, all), disk);
-    }
-
-    static void create(Path directory, NodeIdentity identity, Disk disk) throws IOException {
-        disk.createDirectories(directory);
-        if (isNode(directory, disk)) {
-            throw new FileSystemException(
-                    directory.toString(), null, "a node already exists here; start it, or choose another directory");
-        }
-        identity.write(directory, disk);
+        NodeDirectory.create(directory, new NodeIdentity(cluster, group, self, all), disk);
     }
 
     /** Whether a directory belongs to a node. */
@@ -242,7 +207,7 @@ public final class ClusterNode implements Closeable {
     /** Returns the cluster's members as last recorded by the node in a directory. */
     public static List<Member> membersOf(Path directory, Disk disk) throws IOException {
         NodeIdentity identity = NodeIdentity.read(directory, disk);
-        List<Member> noted = Peers.nodes(RecordedMembers.of(filesOf(identity, directory), identity.group()));
+        List<Member> noted = NodeDirectory.recordedMembers(identity, directory);
         return noted.isEmpty() ? identity.firstMembers() : noted;
     }
 
@@ -251,19 +216,10 @@ public final class ClusterNode implements Closeable {
         return NodeIdentity.read(directory, disk).cluster();
     }
 
-    static Closeable lock(Path directory, Disk disk) throws IOException {
-        try {
-            return disk.lock(directory.resolve(LOCK));
-        } catch (FileLockedException e) {
-            String who = e.holderPid().isPresent() ? "process " + e.holderPid().getAsLong() : "another process";
-            throw new IOException("the node in " + directory + " is already running, in " + who, e);
-        }
-    }
-
     /** Changes the addresses of a stopped node. It announces them to its peers at its next start. */
     @SuppressWarnings("try") // the lock only needs to be held
     public static void move(Path directory, String address, String logAddress, Disk disk) throws IOException {
-        try (Closeable ignored = lock(directory, disk)) {
+        try (Closeable ignored = NodeDirectory.lock(directory, disk)) {
             NodeIdentity.read(directory, disk).at(address, logAddress).write(directory, disk);
         }
     }
@@ -291,7 +247,7 @@ public final class ClusterNode implements Closeable {
                     null,
                     "there is no node; create a cluster, or join one with the address of a node");
         }
-        Closeable lock = lock(directory, disk);
+        Closeable lock = NodeDirectory.lock(directory, disk);
         try {
             return open(directory, options, lock, joining);
         } catch (IOException | RuntimeException | Error e) {
@@ -317,20 +273,12 @@ public final class ClusterNode implements Closeable {
     /** Starts a node with the given options and joins it to a running cluster. */
     public static ClusterNode join(Path directory, Member self, String through, String replaces, NodeOptions options)
             throws IOException {
-        Disk disk = options.store().disk();
         try (NodeClient cluster = new NodeClient(through, options.login())) {
-            JoinReply known = cluster.members();
-            ClusterVersion.requireCompatible(cluster.statuses());
-            known.getMembersList().forEach(member -> BindAddress.requireReachable(member.getAddress()));
-            if (!isNode(directory, disk)) {
-                disk.createDirectories(directory);
-                new NodeIdentity(
-                                UUID.fromString(known.getCluster()), UUID.fromString(known.getGroup()), self, List.of())
-                        .write(directory, disk);
-            }
+            JoinProcedure join =
+                    new JoinProcedure(cluster, self, directory, options.store().disk());
             ClusterNode node = start(directory, options, true);
             try {
-                node.enter(cluster, known.getMembersList(), new ReplacementRecord(directory, disk), replaces);
+                join.run(node.identity.self(), node.groups.first(), node.status, replaces);
                 node.leadership.warmUp();
                 node.status.setJoin(JoinStatus.getDefaultInstance());
                 return node;
@@ -342,29 +290,9 @@ public final class ClusterNode implements Closeable {
         }
     }
 
-    private void enter(NodeClient cluster, List<Member> members, ReplacementRecord record, String replaces)
-            throws IOException {
-        HostedGroup first = groups.first();
-        JoinDiagnosis diagnosis = new JoinDiagnosis(members, first.member().contacts(), status);
-        Closeable probing = first.neighbours().linkMonitor().include(members);
-        try (probing;
-                Housekeeping diagnosing = new Housekeeping(LOG::warn)) {
-            diagnosing.repeat("cannot check the links of this node", () -> status.setBrokenLinks(diagnosis.check()));
-            new JoiningNode(identity.self(), first.member(), record).join(cluster, replaces, status::setJoin);
-        }
-    }
-
     /** Returns the ID of the process that runs the node in a directory, if there is one. */
     public static OptionalLong processOf(Path directory, Disk disk) throws IOException {
-        return disk.lockedBy(directory.resolve(LOCK));
-    }
-
-    private void endIfCloned() {
-        GroupMember member = groups.first().member();
-        clones.look(member.members(), member.leader().isPresent());
-        if (!clones.found().isEmpty()) {
-            ended.completeExceptionally(new IOException(clones.found()));
-        }
+        return NodeDirectory.lockedBy(directory, disk);
     }
 
     /** One task, because a replica that has stopped after its removal must be deleted before it counts as failed. */
@@ -373,25 +301,8 @@ public final class ClusterNode implements Closeable {
             groups.look();
         } finally {
             if (!closed) {
-                endIfUseless();
+                stops.checkReplicas();
             }
-        }
-    }
-
-    private void endIfUseless() throws IOException {
-        String name = "node " + NodeName.of(identity.self().getId());
-        Optional<String> departed = status.isJoining() ? Optional.empty() : departure.reasonToStop();
-        if (departed.isPresent()) {
-            ended.completeExceptionally(new IOException(name + " " + departed.get()));
-        } else if (groups.haveFailed() && !departure.hasStoppedMetadata()) {
-            String cause = groups.all().stream()
-                    .flatMap(group -> group.member().defect().stream())
-                    .findFirst()
-                    .orElse(
-                            OpenFiles.hasRunOut()
-                                    ? "it ran out of file descriptors; raise the limit (ulimit -n, or LimitNOFILE of a service), and start it again"
-                                    : "its disk failed or is full; check the disk and its free space, and start it again");
-            ended.completeExceptionally(new IOException(name + " has stopped, because " + cause));
         }
     }
 

@@ -1,8 +1,6 @@
 package kvstore.cluster.node;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,10 +11,8 @@ import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.ChangeSettingRequest;
-import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GetSettingsRequest;
 import kvstore.cluster.v1.SettingsReply;
-import kvstore.io.Disk;
 import kvstore.net.v1.Write;
 
 /**
@@ -29,23 +25,15 @@ final class ClusterSettings {
     private static final int MAX_BYTES = 2 << 20;
     private static final Pattern NAME = Pattern.compile("[a-z]+/[!-~]{1,200}");
 
-    /** The name under which 0.7.0 sets or clears the hold of one node. */
-    static final String NODE_HOLD = "format-hold";
+    /** The CLI of 0.8.0 clears this name on each node, before it clears {@link ClusterVersion#HOLD}. */
+    private static final String NODE_HOLD = "format-hold";
 
     private final HostedGroup first;
     private final GroupMember member;
 
-    /** The hold as 0.7.0 stored it on each node, until {@link #adoptStoredHold} has replicated it. */
-    private final SettingFile holdFile;
-
-    /** Written under this object's lock. */
-    private volatile boolean hasHoldFile;
-
-    ClusterSettings(HostedGroup first, Path directory, Disk disk) throws IOException {
+    ClusterSettings(HostedGroup first) {
         this.first = first;
         this.member = first.member();
-        this.holdFile = new SettingFile(directory, "FORMAT_HOLD", disk);
-        this.hasHoldFile = holdFile.readAndRepair().isPresent();
     }
 
     SettingsReply get(GetSettingsRequest request) throws IOException {
@@ -59,8 +47,8 @@ final class ClusterSettings {
     }
 
     SettingsReply change(ChangeSettingRequest request) throws IOException {
-        if (request.getName().equals(NODE_HOLD)) {
-            return hold(!request.getValue().isEmpty());
+        if (request.getName().equals(NODE_HOLD) && request.getValue().isEmpty()) {
+            return get(GetSettingsRequest.getDefaultInstance());
         }
         return first.leader()
                 .run(
@@ -78,7 +66,7 @@ final class ClusterSettings {
             return write(Settings.raiseFormat(Settings.UPGRADED_EXTENSION));
         }
         if (ClusterVersion.isSetting(name) && !name.equals(ClusterVersion.HOLD)) {
-            return write(ClusterVersion.baseline(member.group())); // 0.7.0 enables a feature before its first use
+            throw new IllegalArgumentException("only the cluster itself changes this setting: name=" + name);
         }
         check(request);
         return write(Settings.change(name, request.getExpected(), request.getValue()));
@@ -113,32 +101,5 @@ final class ClusterSettings {
             throw new IllegalArgumentException(
                     "all settings together have at most " + MAX_BYTES + " bytes; remove users first");
         }
-    }
-
-    FormatStatus formatStatus() {
-        boolean stored = hasHoldFile; // read first, because it is cleared after the setting is written
-        FormatStatus status = ClusterVersion.status(member.settings());
-        return status.toBuilder().setHeld(stored || status.getHeld()).build();
-    }
-
-    /** Moves a hold of 0.7.0 into the log. Before the version is recorded, a leader of 0.7.0 may reject any setting. */
-    synchronized void adoptStoredHold() throws IOException {
-        if (hasHoldFile && ClusterVersion.isRecorded(member.settings())) {
-            var _ = hold(true);
-        }
-    }
-
-    private synchronized SettingsReply hold(boolean held) throws IOException {
-        SettingsReply reply = get(GetSettingsRequest.getDefaultInstance());
-        if (reply.containsSettings(ClusterVersion.HOLD) != held) {
-            reply = change(ChangeSettingRequest.newBuilder()
-                    .setName(ClusterVersion.HOLD)
-                    .setExpected(reply.getSettingsOrDefault(ClusterVersion.HOLD, ByteString.EMPTY))
-                    .setValue(held ? ClusterVersion.HELD : ByteString.EMPTY)
-                    .build());
-        }
-        holdFile.remove();
-        hasHoldFile = false;
-        return reply;
     }
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * The format of a node's directory, which follows the {@link ClusterVersion}. A release that is too old refuses to
  * start with it.
  *
- * <p><b>Threads.</b> One thread at a time raises the format; any thread may read it.
+ * <p><b>Threads.</b> One thread at a time.
  */
 final class DirectoryFormat {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryFormat.class);
@@ -22,7 +22,7 @@ final class DirectoryFormat {
     private final Path directory;
     private final Disk disk;
     private final boolean isNew;
-    private volatile NodeIdentity identity;
+    private NodeIdentity identity;
 
     /** @param isNew whether the node has never run, so that it has no earlier release to return to */
     DirectoryFormat(NodeIdentity identity, Path directory, Disk disk, boolean isNew) {
@@ -47,13 +47,5 @@ final class DirectoryFormat {
                         ClusterVersion.oldestRelease(applied));
             }
         }
-    }
-
-    /**
-     * Returns whether tables may have format 3. Until then an older release may have to read them: after a rollback, or
-     * in a snapshot that this node sends.
-     */
-    boolean allowsPartitionedTables() {
-        return identity.format() >= NodeIdentity.NEWEST_FORMAT;
     }
 }

@@ -185,25 +185,12 @@ public final class NodeClient extends PeerClient {
                 .build());
     }
 
-    /** Ends the holds that the working nodes report, also those that 0.7.0 stored on each node. */
-    public void endHolds() throws IOException {
-        for (NodeStatus status : workingStatuses()) {
-            if (status.getFormat().getHeld()) {
-                try (NodeClient other = new NodeClient(status.getAddress(), login)) {
-                    var _ = other.changeSetting(ChangeSettingRequest.newBuilder()
-                            .setName(ClusterSettings.NODE_HOLD)
-                            .build());
-                }
-            }
-        }
-    }
-
     /**
      * Returns a new client for another node if this one's disk hangs. Such a node cannot store a new term, so it never
      * learns of the next leader.
      */
     public Optional<NodeClient> substituteIfStalled() throws IOException {
-        if (!Health.hasStalledDisk(status(timing.get(CALL_TIMEOUT)))) {
+        if (Health.of(status(timing.get(CALL_TIMEOUT))).followsLeader()) {
             return Optional.empty();
         }
         return workingStatuses().stream()
@@ -237,7 +224,7 @@ public final class NodeClient extends PeerClient {
     /** Like {@link #statuses}, but without the nodes whose disk hangs, which apply no change. */
     public List<NodeStatus> workingStatuses() throws IOException {
         return statuses().stream()
-                .filter(status -> !Health.hasStalledDisk(status))
+                .filter(status -> Health.of(status).followsLeader())
                 .toList();
     }
 

@@ -72,17 +72,12 @@ final class RestoreService {
         return propose(step, member);
     }
 
-    private RestoreReply propose(RestoreStep step, GroupMember member) throws IOException {
-        boolean isNew =
-                step.getBegin().getAttempt() > 0 || step.hasCommit() || step.hasOpen() || step.hasAbandonBelow();
-        if (isNew && !ClusterVersion.isNewest(groups.first().member().settings())) {
-            throw new IOException("a restore needs this release on every node; start or upgrade the others");
-        }
+    private static RestoreReply propose(RestoreStep step, GroupMember member) throws IOException {
         member.restore(step).join();
         return reply(member);
     }
 
-    private RestoreReply begin(RestoreStep step, GroupMember member) throws IOException {
+    private static RestoreReply begin(RestoreStep step, GroupMember member) throws IOException {
         RestoreReply after = propose(step, member);
         boolean isAbandoned = step.getBegin().getAttempt() < after.getState().getMinAttempt();
         if (!after.getState().hasPlan() && !after.getWritten() && !isAbandoned) {

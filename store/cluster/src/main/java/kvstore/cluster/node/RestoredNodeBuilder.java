@@ -219,7 +219,7 @@ public final class RestoredNodeBuilder implements Closeable {
         if (isProtected) {
             new SettingFile(directory, CERTS, disk).write("\n");
         }
-        ClusterNode.create(directory, identity, disk);
+        NodeDirectory.create(directory, identity, disk);
         finished = true;
         lock.close();
         disk.delete(directory.resolve(MARKER_PREFIX + group));

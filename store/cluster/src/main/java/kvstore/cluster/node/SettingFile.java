@@ -85,7 +85,7 @@ public record SettingFile(Path directory, String name, Disk disk) {
             return Optional.empty();
         }
         try {
-            Path data = ClusterNode.filesOf(NodeIdentity.read(directory, disk), directory)
+            Path data = NodeDirectory.filesOf(NodeIdentity.read(directory, disk), directory)
                     .resolve("data");
             return disk.isDirectory(data)
                     ? Optional.of(new SmallFile(

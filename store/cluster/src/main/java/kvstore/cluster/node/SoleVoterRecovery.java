@@ -40,11 +40,11 @@ public final class SoleVoterRecovery {
     @SuppressWarnings("try") // the lock only needs to be held
     public static void goOnWithout(String lost, Path directory, StoreOptions options, Encryption encryption)
             throws IOException {
-        try (Closeable ignored = ClusterNode.lock(directory, options.disk())) {
+        try (Closeable ignored = NodeDirectory.lock(directory, options.disk())) {
             NodeIdentity identity = NodeIdentity.read(directory, options.disk());
             try (NodeResources apart = NodeResources.listeningAt(APART, identity.cluster(), encryption)) {
                 apart.receiver().votingRight().suspend();
-                Path files = ClusterNode.filesOf(identity, directory);
+                Path files = NodeDirectory.filesOf(identity, directory);
                 try (HostedGroup group = HostedGroup.open(files, identity, true, options, apart)) {
                     takeVoteOf(lost, group);
                 }

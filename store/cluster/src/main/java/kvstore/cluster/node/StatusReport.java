@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import kvstore.base.HeapGauge;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.health.Stalls;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
@@ -22,7 +23,6 @@ import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
-import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.JoinStatus;
@@ -47,7 +47,6 @@ final class StatusReport implements Supplier<NodeStatus> {
     private final LeadershipTransfer leadership;
     private final Balancer balancer;
     private final FaultInjection experiments;
-    private final ClusterSettings settings;
     private final long start;
     private final DiskFullState room;
     private final LastBackup lastBackup;
@@ -68,7 +67,6 @@ final class StatusReport implements Supplier<NodeStatus> {
             LeadershipTransfer leadership,
             Balancer balancer,
             FaultInjection experiments,
-            ClusterSettings settings,
             DiskFullState room,
             long start)
             throws IOException {
@@ -81,7 +79,6 @@ final class StatusReport implements Supplier<NodeStatus> {
         this.leadership = leadership;
         this.balancer = balancer;
         this.experiments = experiments;
-        this.settings = settings;
         this.start = start;
     }
 
@@ -162,8 +159,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setRedisAddress(redisAddress)
                 .setEtcdUrl(etcdUrl)
                 .setLogVersion(ClusterVersion.NEWEST)
-                .setFormat(settings.formatStatus())
-                .setPlacementVersion(PlacementSettings.VERSION)
+                .setFormat(ClusterVersion.status(groups.first().member().settings()))
                 .setZone(zone)
                 .setRests(joining || leadership.rests() || room.isFull())
                 .setLastBackupSeconds(lastBackup.seconds())
@@ -189,11 +185,14 @@ final class StatusReport implements Supplier<NodeStatus> {
         GroupMember member = group.member();
         boolean changing = member.configuration().isChanging(); // checked before and after reading the members
         Members members = member.configuration().members();
+        Health health = group.monitor().health(); // read first, because it is derived from the stalls
         Stalls stalls = group.monitor().stalls();
         GroupStatus.Builder status = GroupStatus.newBuilder()
                 .setGroup(group.id())
                 .setRole(joining && group == groups.first() ? GroupStatus.Role.UNKNOWN : role(member, members))
                 .setTerm(member.term())
+                .setHealth(health.toReply())
+                .setDiskStalled(health.diskStalled())
                 .setCommitted(Math.max(0, member.committed()))
                 .setApplied(Math.max(0, member.applied()))
                 .setUnresolvedTransactions(member.locks().prepared().size())
@@ -215,9 +214,8 @@ final class StatusReport implements Supplier<NodeStatus> {
         status.setRepairs(group.repair().history().repairs());
         member.leader().ifPresent(leader -> status.setLeader(leader.getId()));
         stalls.overdue(member.timing())
-                .ifPresent(stage -> status.setDiskStalled(true)
-                        .setTrouble(
-                                stage + "; check this node's disk, and replace the node if the disk does not recover"));
+                .ifPresent(stage -> status.setTrouble(
+                        stage + "; check this node's disk, and replace the node if the disk does not recover"));
         if (group == groups.first()) { // even without a known leader, as on a joining node
             String problem = brokenLinks;
             if (joining && !problem.isEmpty()) {

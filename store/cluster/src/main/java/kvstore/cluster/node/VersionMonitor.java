@@ -65,7 +65,7 @@ final class VersionMonitor {
                 .filter(peer -> awaitsReports || refused.containsKey(peer) || hasReconnected(peer))
                 .toList());
         List<NodeStatus> known = reports.values().stream().map(Report::status).toList();
-        FormatStatus version = settings.formatStatus();
+        FormatStatus version = ClusterVersion.status(member.settings());
         Stream.concat(Stream.of(version), known.stream().map(NodeStatus::getFormat))
                 .flatMap(reported -> ClusterVersion.ownRefusal(reported).stream())
                 .findFirst()
@@ -142,14 +142,13 @@ final class VersionMonitor {
 
     /** Returns the announcement that the rest of a rolling upgrade will end the rollback, if it will. */
     Optional<String> warning() {
-        return warning.filter(_ -> !settings.formatStatus().getHeld());
+        return warning.filter(_ -> !member.settings().containsKey(ClusterVersion.HOLD));
     }
 
     private void raise(Collection<NodeStatus> peers) throws IOException {
-        List<Integer> reported =
-                new ArrayList<>(List.of(ClusterVersion.offeredBy(ClusterVersion.NEWEST, settings.formatStatus())));
-        peers.forEach(status -> reported.add(ClusterVersion.offeredBy(status.getLogVersion(), status.getFormat())));
-        Optional<Write> raise = ClusterVersion.raise(member.settings(), reported, member.group());
+        List<Integer> reported = new ArrayList<>(List.of(ClusterVersion.NEWEST));
+        peers.forEach(status -> reported.add(status.getLogVersion()));
+        Optional<Write> raise = ClusterVersion.raise(member.settings(), reported);
         if (raise.isPresent()) {
             var _ = settings.write(raise.get());
         }

@@ -5,7 +5,6 @@ import java.io.Closeable;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -75,8 +74,7 @@ public final class Forwarder implements Closeable {
      * @param why the error message
      */
     public static Reply unanswered(Request request, Throwable failure, String why) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.unwrap(failure);
         boolean notSent = cause instanceof NotProposedException
                 || (cause instanceof ConnectionLostException lost && !lost.sent());
         boolean repeatable = !request.hasWrite() || request.getWrite().getClient() != 0 || notSent;

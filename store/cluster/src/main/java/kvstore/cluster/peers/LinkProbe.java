@@ -137,19 +137,14 @@ final class LinkProbe implements Closeable {
     }
 
     private static Cause causeOf(Exception failure, Cause ofTimeout) {
-        if (failure instanceof SocketTimeoutException || failure.getCause() instanceof SocketTimeoutException) {
-            return ofTimeout;
-        }
-        if (failure instanceof UnknownHostException) {
-            return Cause.UNRESOLVED;
-        }
-        if (failure instanceof ConnectException) {
-            return Cause.REFUSED;
-        }
-        if (failure instanceof NoRouteToHostException) {
-            return Cause.NO_ROUTE;
-        }
-        return failure instanceof SSLException || Encryption.explain(failure).isPresent() ? Cause.TLS : Cause.OTHER;
+        return switch (failure.getCause() instanceof SocketTimeoutException timeout ? timeout : failure) {
+            case SocketTimeoutException _ -> ofTimeout;
+            case UnknownHostException _ -> Cause.UNRESOLVED;
+            case ConnectException _ -> Cause.REFUSED;
+            case NoRouteToHostException _ -> Cause.NO_ROUTE;
+            case SSLException _ -> Cause.TLS;
+            default -> Encryption.explain(failure).isPresent() ? Cause.TLS : Cause.OTHER;
+        };
     }
 
     /** Returns whether the last attempt failed, even if that is not yet reported as a fault. */

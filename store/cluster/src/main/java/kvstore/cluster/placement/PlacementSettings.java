@@ -12,8 +12,6 @@ import java.util.Map;
  * @param rebuildAfter how long a node must be unreachable before its replicas are rebuilt elsewhere; zero for never
  */
 public record PlacementSettings(int replicas, Duration rebuildAfter) {
-    /** A node reports this in its status, because a leader of 0.7.0 swaps no voters otherwise. */
-    public static final int VERSION = 1;
 
     public static final String REPLICAS = "placement/replicas";
 

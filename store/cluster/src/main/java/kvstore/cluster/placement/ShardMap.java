@@ -121,14 +121,16 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
     /** Returns the nodes that have responded, and whose disks work. No other node receives a replica or a vote. */
     Set<String> working() {
         return nodes.values().stream()
-                .filter(node -> !Health.hasStalledDisk(node))
+                .filter(node -> Health.of(node).allowsPlacement())
                 .map(NodeStatus::getNode)
                 .collect(Collectors.toSet());
     }
 
     /** Returns whether a working node has not finished joining. */
     boolean hasJoiningNode() {
-        return nodes.values().stream().anyMatch(node -> NodeStatuses.isJoining(node) && !Health.hasStalledDisk(node));
+        return nodes.values().stream()
+                .anyMatch(
+                        node -> NodeStatuses.isJoining(node) && Health.of(node).allowsPlacement());
     }
 
     /**

@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import kvstore.StoreOptions;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.NodeStatus;
@@ -21,16 +21,16 @@ import kvstore.net.v1.Write;
  */
 public final class ClusterVersion {
     /** The log version of this release. */
-    public static final int NEWEST = 9;
+    public static final int NEWEST = 10;
 
     /** The first release with {@link #NEWEST}. */
-    public static final String NEWEST_RELEASE = "0.8.0";
+    public static final String NEWEST_RELEASE = "0.9.0";
 
     /** The lowest log version that a member may have. */
-    public static final int OLDEST = 8;
+    public static final int OLDEST = 9;
 
     /** The first release with {@link #OLDEST}. */
-    public static final String OLDEST_RELEASE = "0.7.0";
+    public static final String OLDEST_RELEASE = "0.8.0";
 
     /** The setting with the version. It is absent until all members have reported once. */
     public static final String SETTING = "cluster/version";
@@ -41,16 +41,15 @@ public final class ClusterVersion {
     /** The usual value of {@link #HOLD}. */
     public static final ByteString HELD = ByteString.copyFromUtf8("on");
 
-    /** With the first group's ID as their value, these settings let 0.7.0 use all its features. */
-    private static final String TWO_PHASE_COMMIT = "two-phase-commit";
-
-    private static final String RESTORE = "restore";
+    /** Earlier releases stored these settings to enable features. */
+    private static final Set<String> OBSOLETE = Set.of("two-phase-commit", "restore");
 
     private ClusterVersion() {}
 
+    /** Returns at least {@link #OLDEST}, even if an earlier release has recorded a lower version. */
     public static int of(Map<String, ByteString> settings) {
         ByteString recorded = settings.get(SETTING);
-        return recorded == null ? OLDEST : Integer.parseInt(recorded.toStringUtf8());
+        return recorded == null ? OLDEST : Math.max(OLDEST, Integer.parseInt(recorded.toStringUtf8()));
     }
 
     /** Returns whether the entries that are new in this release may be proposed, in any group of the cluster. */
@@ -58,19 +57,9 @@ public final class ClusterVersion {
         return of(settings) >= NEWEST;
     }
 
-    /** Rules out partitioned tables unless the options decide: only a running node knows the cluster version. */
-    static StoreOptions restrict(StoreOptions options) {
-        return options.withPartitioning(options.partitioning().orElse(() -> false));
-    }
-
     /** Returns the oldest release that can be a member of a cluster. */
     public static String oldestRelease(Map<String, ByteString> settings) {
         return isNewest(settings) ? NEWEST_RELEASE : OLDEST_RELEASE;
-    }
-
-    /** Returns the version up to which a member lets the cluster rise. 0.7.0 stores a hold outside the log. */
-    public static int offeredBy(int logVersion, FormatStatus format) {
-        return format.getHeld() ? Math.min(logVersion, OLDEST) : logVersion;
     }
 
     /** Returns whether all members have reported a supported release, after which none can return to an older one. */
@@ -81,14 +70,14 @@ public final class ClusterVersion {
     /** Returns whether a setting describes the nodes or the format of a cluster, and is thus no user or limit. */
     public static boolean isSetting(String name) {
         return switch (name) {
-            case SETTING, HOLD, Settings.FORMAT, TWO_PHASE_COMMIT, RESTORE -> true;
-            default -> false;
+            case SETTING, HOLD, Settings.FORMAT -> true;
+            default -> OBSOLETE.contains(name);
         };
     }
 
     /** Returns whether the members' reports could cause a {@link #raise}. */
     public static boolean awaitsReports(Map<String, ByteString> settings) {
-        return raise(settings, Collections.singleton(NEWEST), "").isPresent();
+        return raise(settings, Collections.singleton(NEWEST)).isPresent();
     }
 
     /**
@@ -97,8 +86,7 @@ public final class ClusterVersion {
      *
      * @param reported the log version of every member
      */
-    public static Optional<Write> raise(
-            Map<String, ByteString> settings, Collection<Integer> reported, String firstGroup) {
+    public static Optional<Write> raise(Map<String, ByteString> settings, Collection<Integer> reported) {
         int common = Collections.min(reported);
         int present = of(settings);
         int next = settings.containsKey(HOLD) ? present : Math.max(present, common);
@@ -106,20 +94,12 @@ public final class ClusterVersion {
         if (common < OLDEST || (isRecorded(settings) && next == present && !upgrades)) {
             return Optional.empty();
         }
-        Write.Builder write = baseline(firstGroup).toBuilder()
+        Write.Builder write = Settings.raiseFormat(Settings.NO_EXTENSION).toBuilder()
                 .addConditions(Settings.unchanged(SETTING, settings.getOrDefault(SETTING, ByteString.EMPTY)))
                 .addConditions(Settings.unchanged(HOLD, settings.getOrDefault(HOLD, ByteString.EMPTY)))
                 .addChanges(Settings.change(SETTING, ByteString.copyFromUtf8(Integer.toString(next))));
         return Optional.of(
                 (upgrades ? write.mergeFrom(Settings.raiseFormat(Settings.UPGRADED_EXTENSION)) : write).build());
-    }
-
-    /** Returns the idempotent write after which a node of 0.7.0 uses all features, and refuses older releases. */
-    public static Write baseline(String firstGroup) {
-        return Settings.raiseFormat(Settings.NO_EXTENSION).toBuilder()
-                .addChanges(Settings.change(TWO_PHASE_COMMIT, ByteString.copyFromUtf8(firstGroup)))
-                .addChanges(Settings.change(RESTORE, ByteString.copyFromUtf8(firstGroup)))
-                .build();
     }
 
     public static FormatStatus status(Map<String, ByteString> settings) {
@@ -164,11 +144,7 @@ public final class ClusterVersion {
                 .map(peer -> NodeIds.nameOf(peer.getNode()))
                 .sorted()
                 .collect(Collectors.joining(", "));
-        boolean isHeld = cluster.getHeld()
-                || peers.stream()
-                        .anyMatch(peer -> peer.getLogVersion() < NEWEST
-                                && peer.getFormat().getHeld());
-        return older.isEmpty() || isHeld || cluster.getRequiredLogVersion() >= NEWEST
+        return older.isEmpty() || cluster.getHeld() || cluster.getRequiredLogVersion() >= NEWEST
                 ? Optional.empty()
                 : Optional.of("upgrading " + older + " ends the rollback to " + cluster.getOldestRelease()
                         + "; to keep it possible, first run 'kv cluster set format hold'");

@@ -141,7 +141,7 @@ public final class GroupStore implements Closeable {
     static GroupStore open(Path directory, StoreOptions options, ExpiryIndex.Step expiredAtOnce) throws IOException {
         SlotOwnership division = new SlotOwnership();
         StoreOptions own = options.withDurability(Durability.NONE).withKeyFilter(division);
-        LocalStore store = (LocalStore) StorageEngine.named("leveled").open(directory, ClusterVersion.restrict(own));
+        LocalStore store = (LocalStore) StorageEngine.named("leveled").open(directory, own);
         try {
             division.load(store);
             Progress progress = progress(store.get(PROGRESS));

@@ -3,6 +3,7 @@ package kvstore.cluster.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.ReplicaHealth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,9 @@ class NextLeaderTest {
 
         assertThat(health.fitness()).isEqualTo(expected);
         assertThat(Health.of(health.toReply().build())).isEqualTo(health);
+        assertThat(Health.of(
+                        GroupStatus.newBuilder().setHealth(health.toReply()).build()))
+                .isEqualTo(health);
     }
 
     @ParameterizedTest

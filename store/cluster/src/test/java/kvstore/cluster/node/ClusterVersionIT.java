@@ -12,7 +12,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("try") // a node of an old release only needs to run
 class ClusterVersionIT {
     private static final byte[] KEY = "key".getBytes(UTF_8);
-    private static final String REFUSAL = "node n3 runs release 0.6.0";
+    private static final String REFUSAL = "node n3 runs release 0.7.0";
 
     @TempDir
     private Path directory;
@@ -135,17 +134,6 @@ class ClusterVersionIT {
     }
 
     @Test
-    void holdOfOneNodeBecomesASettingOfTheCluster() throws Exception {
-        Path file = Files.createFile(cluster.directoryOf("n3").resolve("FORMAT_HOLD"));
-
-        cluster.startAll();
-
-        Eventually.isTrue(() -> !Files.exists(file));
-        assertThat(settings()).containsKey(ClusterVersion.HOLD);
-        assertThat(ClusterVersion.of(settings())).isEqualTo(ClusterVersion.OLDEST);
-    }
-
-    @Test
     void nodeRefusesToStartBesideAnOldReleaseAndKeepsItsFormat() throws Exception {
         cluster.startAll();
         cluster.stopAll();
@@ -184,9 +172,9 @@ class ClusterVersionIT {
         Member n3 = identityOf("n3").self();
         cluster.stop("n3");
 
-        try (Closeable old = release(n3, "0.7.0", ClusterVersion.OLDEST)) {
+        try (Closeable old = release(n3, "0.8.0", ClusterVersion.OLDEST)) {
             for (String name : List.of("n1", "n2")) {
-                Eventually.isTrue(() -> warningsOf(name).contains("0.7.0, which is below the cluster version"));
+                Eventually.isTrue(() -> warningsOf(name).contains("0.8.0, which is below the cluster version"));
                 assertThat(cluster.node(name)
                                 .groups()
                                 .first()
@@ -199,7 +187,7 @@ class ClusterVersionIT {
 
         cluster.start("n3");
         Eventually.isTrue(() ->
-                TestCluster.isReady(cluster.node("n3")) && !warningsOf("n1").contains("0.7.0"));
+                TestCluster.isReady(cluster.node("n3")) && !warningsOf("n1").contains("0.8.0"));
     }
 
     @Test
@@ -219,10 +207,10 @@ class ClusterVersionIT {
 
     @Test
     void endOfTheRollbackIsAnnouncedUnlessTheVersionIsHeld() throws Exception {
-        String announcement = "upgrading n3 ends the rollback to 0.7.0";
+        String announcement = "upgrading n3 ends the rollback to 0.8.0";
         startTwoNodes();
 
-        try (Closeable old = release(identityOf("n3").self(), "0.7.0", ClusterVersion.OLDEST)) {
+        try (Closeable old = release(identityOf("n3").self(), "0.8.0", ClusterVersion.OLDEST)) {
             Eventually.isTrue(() -> warningsOf("n1").contains(announcement));
         }
         assertThat(warningsOf("n1")).as("while n3 is stopped for its upgrade").contains(announcement);
@@ -242,7 +230,7 @@ class ClusterVersionIT {
 
         try (Closeable old = oldRelease(joining);
                 NodeClient leader = new NodeClient(cluster.address(cluster.leader()))) {
-            assertThatThrownBy(() -> leader.join(request)).hasMessageContaining("node n4 runs release 0.6.0");
+            assertThatThrownBy(() -> leader.join(request)).hasMessageContaining("node n4 runs release 0.7.0");
         }
     }
 
@@ -253,7 +241,7 @@ class ClusterVersionIT {
     }
 
     private static Closeable oldRelease(Member member) throws IOException {
-        return release(member, "0.6.0", 7);
+        return release(member, "0.7.0", ClusterVersion.OLDEST - 1);
     }
 
     /** Responds to probes and status requests as a node of an earlier release does. */

@@ -32,25 +32,15 @@ class DirectoryFormatTest {
     private Path directory;
 
     @Test
-    void tablesAreNotPartitionedWhileAnOlderReleaseCanBeAMember() throws IOException {
-        DirectoryFormat format = new DirectoryFormat(IDENTITY, directory, DISK, false);
+    void formatFollowsTheClusterVersionAndNeverFalls() throws IOException {
+        DirectoryFormat format = new DirectoryFormat(IDENTITY.withFormat(1), directory, DISK, false);
 
         format.raiseFor(Map.of());
-        format.raiseFor(version(ClusterVersion.OLDEST));
-
-        assertThat(format.allowsPartitionedTables()).isFalse();
-    }
-
-    @Test
-    void newestVersionAllowsPartitionsAlsoAfterARestart() throws IOException {
-        DirectoryFormat format = new DirectoryFormat(IDENTITY, directory, DISK, false);
+        assertThat(NodeIdentity.read(directory, DISK).format()).isEqualTo(NodeIdentity.FORMAT);
 
         format.raiseFor(version(ClusterVersion.NEWEST));
-
-        assertThat(format.allowsPartitionedTables()).isTrue();
-        assertThat(new DirectoryFormat(NodeIdentity.read(directory, DISK), directory, DISK, false)
-                        .allowsPartitionedTables())
-                .isTrue();
+        format.raiseFor(version(ClusterVersion.OLDEST));
+        assertThat(NodeIdentity.read(directory, DISK).format()).isEqualTo(NodeIdentity.NEWEST_FORMAT);
     }
 
     private static Map<String, ByteString> version(int version) {

@@ -43,7 +43,7 @@ class StoppedNodeTest {
         UUID group = UUID.randomUUID();
         new NodeIdentity(UUID.randomUUID(), group, self, List.of(self)).write(node, DISK);
         Path state = new StateDirectories(node.resolve(group.toString()).resolve("data"), DISK).current();
-        StoreOptions options = StoreOptions.defaults().withPartitioning(() -> true);
+        StoreOptions options = StoreOptions.defaults();
         Write.Builder write = Write.newBuilder();
         for (int key = 0; key < KEYS; key++) {
             write.addChanges(Change.newBuilder()

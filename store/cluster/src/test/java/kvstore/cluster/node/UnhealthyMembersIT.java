@@ -191,6 +191,6 @@ class UnhealthyMembersIT extends ShardFixture {
     }
 
     private void awaitStalled(String node) throws Exception {
-        Eventually.isTrue(() -> Health.hasStalledDisk(cluster.node(node).status()));
+        Eventually.isTrue(() -> Health.of(cluster.node(node).status()).diskStalled());
     }
 }

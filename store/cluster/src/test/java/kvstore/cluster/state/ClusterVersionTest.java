@@ -68,6 +68,14 @@ class ClusterVersionTest {
     }
 
     @Test
+    void versionThatAnUnsupportedReleaseRecordedCountsAsTheOldestAndRises() throws IOException {
+        store.once(0, Settings.change(ClusterVersion.SETTING, ByteString.EMPTY, ByteString.copyFromUtf8("8")));
+
+        assertThat(ClusterVersion.of(settings())).isEqualTo(OLDEST);
+        assertThat(raise(NEXT)).isEqualTo(NEXT);
+    }
+
+    @Test
     void raiseDoesNotEnableTheEtcdApi() throws IOException {
         raise(NEXT);
 
@@ -83,7 +91,7 @@ class ClusterVersionTest {
     }
 
     private Optional<Write> proposal(Integer... reported) {
-        return ClusterVersion.raise(settings(), List.of(reported), "group");
+        return ClusterVersion.raise(settings(), List.of(reported));
     }
 
     private Map<String, ByteString> settings() {

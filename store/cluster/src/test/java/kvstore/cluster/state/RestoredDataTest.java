@@ -53,8 +53,7 @@ class RestoredDataTest {
     void restoredClusterKeepsItsUsersButNeitherTheVersionNorItsHold() throws IOException {
         original.once(
                 0,
-                ClusterVersion.raise(Map.of(), List.of(ClusterVersion.NEWEST), "group")
-                        .orElseThrow());
+                ClusterVersion.raise(Map.of(), List.of(ClusterVersion.NEWEST)).orElseThrow());
         original.once(0, Settings.change(ClusterVersion.HOLD, TestStore.bytes(""), ClusterVersion.HELD));
         original.once(0, Settings.change("user/a", TestStore.bytes(""), TestStore.bytes("rights")));
 

@@ -178,10 +178,11 @@ final class CallLimits {
     }
 
     private static boolean isWrite(Message request) {
-        return request instanceof PutRequest
-                || request instanceof DeleteRangeRequest
-                || (request instanceof TxnRequest txn && RequestValidator.mayWrite(txn))
-                || request instanceof ProclaimRequest;
+        return switch (request) {
+            case PutRequest _, DeleteRangeRequest _, ProclaimRequest _ -> true;
+            case TxnRequest txn -> RequestValidator.mayWrite(txn);
+            default -> false;
+        };
     }
 
     /** Such a response comes from the log, so it can be neither sized beforehand nor dropped and read again. */

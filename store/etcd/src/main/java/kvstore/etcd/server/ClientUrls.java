@@ -24,8 +24,8 @@ final class ClientUrls {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long DISCOVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The releases that may be members, and take only HTTP Basic credentials as a token. */
-    private static final Set<String> UNSIGNED_RELEASES = Set.of("0.7.0", "0.8.0");
+    /** The release that may be a member, and takes only HTTP Basic credentials as a token. */
+    private static final String UNSIGNED_RELEASE = "0.8.0";
 
     private final ExtensionHost host;
     private final Executor threads;
@@ -104,7 +104,7 @@ final class ClientUrls {
 
     void note(NodeStatus status) {
         urls.put(status.getNode(), status.getEtcdUrl());
-        if (!status.getEtcdUrl().isEmpty() && UNSIGNED_RELEASES.contains(status.getSoftware())) {
+        if (!status.getEtcdUrl().isEmpty() && UNSIGNED_RELEASE.equals(status.getSoftware())) {
             unsigned.add(status.getNode());
         } else {
             unsigned.remove(status.getNode());

@@ -282,17 +282,17 @@ public final class WatchStream {
     /** Returns false if memory is short. */
     private boolean apply(Fetch fetch, Fetch.Result result) {
         Watcher watcher = fetch.watcher();
-        if (result instanceof Fetch.Failed failed) {
-            return failed(watcher, failed.cause());
-        }
-        watcher.needsStartCheck = false;
-        if (result instanceof Fetch.Found found) {
-            watcher.locations = found.rest();
-            deliver(watcher, found.page());
-        } else if (result instanceof Fetch.Compacted compacted) {
-            cancel(watcher, compacted.revision(), "");
-        } else {
-            joinScan(watcher, fetch.from());
+        watcher.needsStartCheck &= result instanceof Fetch.Failed;
+        switch (result) {
+            case Fetch.Failed(var cause) -> {
+                return failed(watcher, cause);
+            }
+            case Fetch.Found(var page, var rest) -> {
+                watcher.locations = rest;
+                deliver(watcher, page);
+            }
+            case Fetch.Compacted(long revision) -> cancel(watcher, revision, "");
+            case Fetch.NeedsScan _ -> joinScan(watcher, fetch.from());
         }
         return true;
     }

@@ -209,7 +209,7 @@ class UsersIT {
         ExtensionHost host = cluster.node("n1").node().control().extension();
         ClientUrls urls = new ClientUrls(host, query -> {});
         NodeStatus current = cluster.node("n2").node().status();
-        NodeStatus older = current.toBuilder().setSoftware("0.7.0").build();
+        NodeStatus older = current.toBuilder().setSoftware("0.8.0").build();
 
         urls.note(older);
         assertThat(urls.allAcceptSignedTokens().join()).isFalse();

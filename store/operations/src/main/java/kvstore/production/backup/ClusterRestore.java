@@ -94,7 +94,6 @@ public final class ClusterRestore {
             } else {
                 groups.requireEmpty();
             }
-            groups.requireNewestVersion();
             RestoreSource source = RestoreSource.read(backup, prefix, !found.hasPlan(), scratch, options);
             if (!found.hasPlan()) {
                 source.requireSpace(target.statuses(), groups.first().getPlacement());

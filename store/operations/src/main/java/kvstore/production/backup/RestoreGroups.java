@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.RestorePhase;
 import kvstore.cluster.state.Settings;
@@ -50,22 +49,6 @@ final class RestoreGroups {
     static IllegalArgumentException overtaken() {
         return new IllegalArgumentException("another 'kv restore' has continued or abandoned this restore; when that"
                 + " command has ended, 'kv cluster status' shows whether to run this one again");
-    }
-
-    /** Without a hold, the version rises by itself once all nodes have reported, and the first step waits for that. */
-    void requireNewestVersion() throws IOException {
-        Map<String, ByteString> settings = settings();
-        if (!ClusterVersion.isNewest(settings)
-                && target.statuses().stream()
-                        .anyMatch(node -> ClusterVersion.offeredBy(node.getLogVersion(), node.getFormat())
-                                < ClusterVersion.NEWEST)) {
-            throw new IllegalArgumentException("nothing was changed, because a restore needs this release on every"
-                    + " node, and no hold; upgrade the nodes, and run 'kv cluster set format auto'");
-        }
-    }
-
-    private Map<String, ByteString> settings() throws IOException {
-        return target.call(firstGroup, NodeClient::settings).getSettingsMap();
     }
 
     boolean isEmpty() throws IOException {
@@ -176,7 +159,6 @@ final class RestoreGroups {
             throw new IllegalArgumentException(
                     "nothing was changed, because this cluster serves clients, and has no unfinished restore");
         }
-        requireNewestVersion();
         long next = state.getMinAttempt();
         if (state.hasPlan()) {
             if (!canAbandon(begin(state.getPlan()))) { // also closes the shards that an interrupted command left open

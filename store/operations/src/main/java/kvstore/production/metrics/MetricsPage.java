@@ -80,7 +80,7 @@ public final class MetricsPage {
         page.gauge(
                 "disk_stalled",
                 "1 while an fsync or a read of one of this node's replicas is long overdue.",
-                Health.hasStalledDisk(status) ? 1 : 0);
+                Health.of(status).diskStalled() ? 1 : 0);
         RestorePhase phase = RestorePhase.of(status.getGroups(0).getRestore());
         page.gauge(
                 "restore_phase",

@@ -59,14 +59,7 @@ public final class SettingsClient {
 
     /** Keeps the {@link ClusterVersion} from rising, or lets it rise again. */
     public void holdVersion(boolean held) throws IOException {
-        if (!held) {
-            node.endHolds();
-            change(ClusterVersion.HOLD, before -> ByteString.EMPTY);
-        } else if (ClusterVersion.isRecorded(all())
-                || !node.statuses().stream()
-                        .allMatch(status -> status.getFormat().getHeld())) {
-            change(ClusterVersion.HOLD, before -> ClusterVersion.HELD); // a held leader of 0.7.0 may reject settings
-        }
+        change(ClusterVersion.HOLD, _ -> held ? ClusterVersion.HELD : ByteString.EMPTY);
     }
 
     /** Updates a setting by compare-and-set, then waits briefly until every reachable node has applied the change. */

@@ -77,16 +77,13 @@ final class AuditedCalls implements ServerInterceptor {
 
     /** Describes a request for the audit log. Omits setting values, which may contain password hashes. */
     private static String describe(Object request) {
-        if (request instanceof ChangeSettingRequest change) {
-            String how = change.getExpected().isEmpty() ? " (new)" : "";
-            return change.getName() + (change.getValue().isEmpty() ? " (removed)" : how);
-        }
-        if (request instanceof BackUpRequest backUp) {
-            return "group " + backUp.getGroup();
-        }
-        if (request instanceof RestoreRequest restore) {
-            return describe(restore);
-        }
-        return TextFormat.printer().emittingSingleLine(true).printToString((MessageOrBuilder) request);
+        return switch (request) {
+            case ChangeSettingRequest change when change.getValue().isEmpty() -> change.getName() + " (removed)";
+            case ChangeSettingRequest change ->
+                change.getName() + (change.getExpected().isEmpty() ? " (new)" : "");
+            case BackUpRequest backUp -> "group " + backUp.getGroup();
+            case RestoreRequest restore -> describe(restore);
+            default -> TextFormat.printer().emittingSingleLine(true).printToString((MessageOrBuilder) request);
+        };
     }
 }

@@ -11,12 +11,12 @@ record KeyStamp(long stamp, boolean exists) {
     /** Differs from the stamp of every key. */
     static final KeyStamp CHANGED = new KeyStamp(-1, false);
 
-    /** An absent key on a server that reports no stamps. It may have been created and deleted since. */
-    static final KeyStamp UNKNOWN = new KeyStamp(0, false);
-
     static KeyStamp of(Found stored) {
-        // During a rolling upgrade from 0.7.0, the leader may not report stamps yet.
-        long stamp = stored.getStamp() != 0 ? stored.getStamp() : stored.getVersion();
-        return new KeyStamp(stamp, stored.hasValue());
+        return new KeyStamp(stored.getStamp(), stored.hasValue());
+    }
+
+    /** Returns false if the server reports no stamps, as a standby does. */
+    boolean isKnown() {
+        return stamp != 0;
     }
 }

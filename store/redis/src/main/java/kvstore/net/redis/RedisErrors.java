@@ -3,7 +3,6 @@ package kvstore.net.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.concurrent.CompletionException;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure;
 import org.slf4j.Logger;
@@ -38,8 +37,7 @@ final class RedisErrors {
     }
 
     static CommandException of(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.unwrap(failure);
         return cause instanceof CommandException refusal ? refusal : of(Failures.of(cause));
     }
 }

@@ -89,9 +89,10 @@ final class TransactionCommands {
                 return Answer.NO_ARRAY;
             }
         }
-        if (watched.containsValue(KeyStamp.UNKNOWN) && !actions.stream().allMatch(OnEntries::readOnly)) {
-            throw new CommandException("EXECABORT Transaction discarded: this server cannot watch an absent key;"
-                    + " connect to the primary, or finish the upgrade of the cluster");
+        if (!watched.values().stream().allMatch(KeyStamp::isKnown)
+                && !actions.stream().allMatch(OnEntries::readOnly)) {
+            throw new CommandException(
+                    "EXECABORT Transaction discarded: this server cannot watch keys; connect to the primary");
         }
         watched.keySet().forEach(draft::dependOnStamp);
         return Answer.all(actions.stream()

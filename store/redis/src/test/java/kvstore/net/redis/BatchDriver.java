@@ -66,7 +66,7 @@ final class BatchDriver implements StoreService, Closeable {
     /** Whether reads are served at once, like those of a single server from memory. */
     boolean quickReads;
 
-    /** Whether to report no stamps, like a leader of 0.7.0. */
+    /** Whether to report no stamps, like a standby. */
     boolean ignoresStamps;
 
     boolean sharded;
