@@ -2,6 +2,7 @@ package kvstore;
 
 import java.util.concurrent.TimeUnit;
 import kvstore.io.internal.OperatingSystem;
+import kvstore.io.internal.Uninterruptible;
 
 /**
  * A machine's wall clock and monotonic clock. A store needs both to expire keys: the wall clock can be changed, and the
@@ -30,17 +31,10 @@ public interface TimeSource {
         @Override
         public void sleep(long millis) {
             long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-            boolean interrupted = false;
-            for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
-                try {
-                    TimeUnit.NANOSECONDS.sleep(left);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            var _ = Uninterruptible.await(() -> {
+                TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+                return true;
+            });
         }
     };
 

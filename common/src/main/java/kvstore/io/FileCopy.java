@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import kvstore.io.internal.OwnerOnly;
+import kvstore.io.internal.Uninterruptible;
 
 /** Creates independent copies of files. */
 final class FileCopy {
@@ -20,22 +21,15 @@ final class FileCopy {
      * XFS, this takes almost no time or space, because the files share blocks until one is modified.
      */
     static void bySystem(Path existing, Path copy) throws IOException {
-        boolean interrupted = Thread.interrupted(); // an interrupt would close the channels
-        try {
-            while (true) {
-                try {
-                    transfer(existing, copy);
-                    return;
-                } catch (ClosedByInterruptException e) {
-                    interrupted |= Thread.interrupted();
-                    Files.delete(copy);
-                }
+        var _ = Uninterruptible.io(() -> {
+            try {
+                transfer(existing, copy);
+                return true;
+            } catch (ClosedByInterruptException e) {
+                Files.delete(copy);
+                throw e;
             }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        });
     }
 
     private static void transfer(Path existing, Path copy) throws IOException {

@@ -1,8 +1,10 @@
 package kvstore.io;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
@@ -21,7 +23,7 @@ import java.util.Arrays;
  * <p><b>Threads.</b> Any number of threads may read; one at a time may write.
  */
 final class MappedMemory {
-    /** The JDK performs shorter copies byte by byte, and continues past a failing page. */
+    /** The JDK may perform shorter copies byte by byte, and continue past a failing page. */
     private static final int LEAST_COPIED_AT_ONCE = Long.BYTES;
 
     /** The minimum page size. */
@@ -32,16 +34,12 @@ final class MappedMemory {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
-    private final ByteBuffer buffer;
+    private final MemorySegment segment;
     private final byte[] readBack = new byte[Long.BYTES];
 
-    /** @param buffer the mapping, which must be page-aligned in the file if it is to be read */
-    MappedMemory(ByteBuffer buffer) {
-        this.buffer = buffer;
-    }
-
-    int size() {
-        return buffer.capacity();
+    /** @param segment the mapping, which must be page-aligned in the file if it is to be read */
+    MappedMemory(MemorySegment segment) {
+        this.segment = segment;
     }
 
     /**
@@ -49,11 +47,12 @@ final class MappedMemory {
      *
      * @return {@code false} if a page could not be read, in which case the array's contents are undefined
      */
-    boolean read(int index, byte[] bytes, int offset, int length) {
+    boolean read(long index, byte[] bytes, int offset, int length) {
         try {
-            markPages(index, bytes, offset, length);
-            buffer.get(index, bytes, offset, length);
-            if (length < LEAST_COPIED_AT_ONCE || hasMark(index, bytes, offset, length)) {
+            int inPage = (int) (index & (PAGE_BYTES - 1));
+            markPages(inPage, bytes, offset, length);
+            MemorySegment.copy(segment, JAVA_BYTE, index, bytes, offset, length);
+            if (length < LEAST_COPIED_AT_ONCE || hasMark(inPage, bytes, offset, length)) {
                 throwPendingError();
             }
             return true;
@@ -69,7 +68,7 @@ final class MappedMemory {
      */
     boolean write(int index, byte[] bytes, int offset, int length) {
         try {
-            buffer.put(index, bytes, offset, length);
+            MemorySegment.copy(bytes, offset, segment, JAVA_BYTE, index, length);
             if (length < LEAST_COPIED_AT_ONCE || !endsWith(index + length, bytes, offset + length)) {
                 throwPendingError();
             }
@@ -86,8 +85,8 @@ final class MappedMemory {
      */
     boolean touch() {
         try {
-            for (int index = 0; index < buffer.capacity(); index += PAGE_BYTES) {
-                buffer.put(index, (byte) 0);
+            for (long index = 0; index < segment.byteSize(); index += PAGE_BYTES) {
+                segment.set(JAVA_BYTE, index, (byte) 0);
             }
             throwPendingError();
             return true;
@@ -131,7 +130,7 @@ final class MappedMemory {
     private boolean endsWith(int end, byte[] bytes, int bytesEnd) {
         long written = (long) LONG.get(bytes, bytesEnd - Long.BYTES);
         LONG.set(readBack, 0, 0L);
-        buffer.get(end - Long.BYTES, readBack, 0, Long.BYTES);
+        MemorySegment.copy(segment, JAVA_BYTE, end - Long.BYTES, readBack, 0, Long.BYTES);
         return written != 0 && (long) LONG.get(readBack, 0) == written;
     }
 

@@ -2,7 +2,6 @@ package kvstore.io;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -11,7 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.io.internal.OperatingSystem;
+import kvstore.io.internal.Uninterruptible;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +27,10 @@ import org.jspecify.annotations.Nullable;
  * program truncates the file in the middle of a page, the rest of that page reads as zeros. The caller then sees a
  * checksum mismatch, and {@link #checkReadable} reports the cause.
  *
- * <p><b>Lifecycle.</b> {@link #close} unmaps the file, which frees its disk space if it was deleted. Accessing unmapped
- * memory throws an unchecked exception, so closing waits for the reads in progress (see {@link ReadCount}).
+ * <p><b>Lifecycle.</b> {@link #close} unmaps the file, which frees its disk space if it was deleted. The arena makes
+ * that safe during a read, which then completes or throws {@link ClosedChannelException}.
  */
 final class MappedReadFile implements ReadFile {
-    /** A buffer is indexed by {@code int}, so a large file is mapped in segments of 1 GiB. */
-    static final int SEGMENT_BITS = 30;
 
     /** Windows reports no page as resident, and the other systems are not known to read around a page fault. */
     private static final boolean SAMPLES = OperatingSystem.isLinux();
@@ -44,9 +43,8 @@ final class MappedReadFile implements ReadFile {
     private final @Nullable Object fileKey;
 
     private final long size;
-    private final int segmentBits;
-    private final Mapping[] segments;
-    private final ReadCount reads = new ReadCount();
+    private final Mapping mapping;
+    private final AtomicBoolean closed = new AtomicBoolean();
     private final Residency residency;
 
     /** The file for positional reads, opened on first use. Written under this object's lock. */
@@ -55,58 +53,29 @@ final class MappedReadFile implements ReadFile {
     /** Whether the path no longer denotes the mapped file, so that opening it for positional reads is futile. */
     private volatile boolean unlinked;
 
-    private MappedReadFile(
-            Path path, @Nullable Object fileKey, long size, int segmentBits, Mapping[] segments, Residency residency) {
+    private MappedReadFile(Path path, @Nullable Object fileKey, long size, Mapping mapping, Residency residency) {
         this.residency = residency;
         this.path = path;
         this.fileKey = fileKey;
         this.size = size;
-        this.segmentBits = segmentBits;
-        this.segments = segments;
+        this.mapping = mapping;
     }
 
     /**
      * Maps an existing file.
      *
-     * @param segmentBits the base-2 logarithm of the segment size
      * @throws UnsupportedOperationException if the file system does not support mapping
      */
-    static MappedReadFile open(Path path, int segmentBits, Residency residency) throws IOException {
-        boolean interrupted = Thread.interrupted(); // an interrupt would close the channel
-        try {
-            while (true) {
-                try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-                    return map(path, channel, segmentBits, residency);
-                } catch (ClosedByInterruptException e) {
-                    interrupted |= Thread.interrupted();
-                }
+    static MappedReadFile open(Path path, Residency residency) throws IOException {
+        return Uninterruptible.io(() -> {
+            try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+                Object fileKey =
+                        Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+                long size = channel.size();
+                return new MappedReadFile(
+                        path, fileKey, size, Mapping.of(channel, FileChannel.MapMode.READ_ONLY, 0, size), residency);
             }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    private static MappedReadFile map(Path path, FileChannel channel, int segmentBits, Residency residency)
-            throws IOException {
-        Object fileKey = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
-        long size = channel.size();
-        long segmentBytes = 1L << segmentBits;
-        Mapping[] segments = new Mapping[Math.toIntExact((size + segmentBytes - 1) >>> segmentBits)];
-        int mapped = 0;
-        try {
-            for (; mapped < segments.length; mapped++) {
-                long start = mapped * segmentBytes;
-                segments[mapped] =
-                        Mapping.of(channel, FileChannel.MapMode.READ_ONLY, start, Math.min(segmentBytes, size - start));
-            }
-        } finally {
-            for (int i = 0; mapped < segments.length && i < mapped; i++) {
-                segments[i].unmap();
-            }
-        }
-        return new MappedReadFile(path, fileKey, size, segmentBits, segments, residency);
+        });
     }
 
     @Override
@@ -115,22 +84,18 @@ final class MappedReadFile implements ReadFile {
         if (position < 0 || position > size - length) {
             throw new EOFException(path + " ends at offset " + size + ", before " + (position + length));
         }
-        if (SAMPLES && length > 0 && residency.wantsSample()) {
-            residency.record(isResident(position));
-        }
-        if (!residency.isHigh() && tryPositional(position, bytes, offset, length)) {
-            return;
-        }
-        int ticket = reads.begin();
-        boolean complete;
         try {
-            complete = copy(position, bytes, offset, length);
-        } finally {
-            reads.end(ticket);
+            if (SAMPLES && length > 0 && residency.wantsSample()) {
+                residency.record(mapping.isResident(position));
+            }
+            if ((!residency.isHigh() && tryPositional(position, bytes, offset, length))
+                    || mapping.memory().read(position, bytes, offset, length)) {
+                return;
+            }
+        } catch (IllegalStateException unmapped) {
+            throw (IOException) new ClosedChannelException().initCause(unmapped);
         }
-        if (!complete) {
-            readBySystemCall(position, bytes, offset, length);
-        }
+        readBySystemCall(position, bytes, offset, length);
     }
 
     @Override
@@ -149,7 +114,7 @@ final class MappedReadFile implements ReadFile {
 
     @Override
     public long size() throws IOException {
-        if (reads.closed()) {
+        if (closed.get()) {
             throw new ClosedChannelException();
         }
         return size;
@@ -157,20 +122,9 @@ final class MappedReadFile implements ReadFile {
 
     @Override
     public void close() throws IOException {
-        if (reads.close()) {
-            for (Mapping segment : segments) {
-                segment.unmap();
-            }
+        if (closed.compareAndSet(false, true)) {
+            mapping.unmap();
             closePositional();
-        }
-    }
-
-    private boolean isResident(long position) throws ClosedChannelException {
-        int ticket = reads.begin();
-        try {
-            return segments[(int) (position >>> segmentBits)].isResident((int) (position & ((1L << segmentBits) - 1)));
-        } finally {
-            reads.end(ticket);
         }
     }
 
@@ -191,7 +145,7 @@ final class MappedReadFile implements ReadFile {
     }
 
     private synchronized @Nullable ReadFile openPositional() throws IOException {
-        if (positional == null && !reads.closed() && fileKey != null && ReadDescriptors.tryAcquire()) {
+        if (positional == null && !closed.get() && fileKey != null && ReadDescriptors.tryAcquire()) {
             try {
                 positional = new RealReadFile(path, fileKey);
             } finally {
@@ -209,21 +163,6 @@ final class MappedReadFile implements ReadFile {
             ReadDescriptors.release();
             positional.close();
         }
-    }
-
-    /** Copies from the mapping. Returns {@code false} if a page could not be read. */
-    private boolean copy(long position, byte[] bytes, int offset, int length) {
-        int done = 0;
-        while (done < length) {
-            MappedMemory segment = segments[(int) ((position + done) >>> segmentBits)].memory();
-            int index = (int) ((position + done) & ((1L << segmentBits) - 1));
-            int piece = Math.min(length - done, segment.size() - index);
-            if (!segment.read(index, bytes, offset + done, piece)) {
-                return false;
-            }
-            done += piece;
-        }
-        return true;
     }
 
     private void readBySystemCall(long position, byte[] bytes, int offset, int length) throws IOException {

@@ -30,7 +30,7 @@ final class Mapping {
     private Mapping(Arena arena, MemorySegment segment) {
         this.arena = arena;
         this.segment = segment;
-        this.memory = new MappedMemory(segment.asByteBuffer());
+        this.memory = new MappedMemory(segment);
     }
 
     /** Maps a region of a file. The mapping may be used by any thread, even after the channel is closed. */
@@ -78,7 +78,7 @@ final class Mapping {
     }
 
     /** Returns whether the page with this byte is in the page cache. */
-    boolean isResident(int index) {
+    boolean isResident(long index) {
         return segment.asSlice(index, 1).isLoaded();
     }
 

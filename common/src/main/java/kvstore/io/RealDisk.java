@@ -3,7 +3,6 @@ package kvstore.io;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
@@ -26,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import kvstore.io.internal.OperatingSystem;
 import kvstore.io.internal.OwnerOnly;
 import kvstore.io.internal.RemoteFileSystems;
+import kvstore.io.internal.Uninterruptible;
 import kvstore.io.internal.WindowsFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -196,7 +196,7 @@ public final class RealDisk implements Disk {
     public ReadFile openImmutable(Path file) throws IOException {
         requireFile(file);
         try {
-            return MappedReadFile.open(file, MappedReadFile.SEGMENT_BITS, residency);
+            return MappedReadFile.open(file, residency);
         } catch (IOException | UnsupportedOperationException e) {
             // Mapping is unsupported or the mapping limit is reached. If the file is unreadable, openRead reports it.
             return openRead(file);
@@ -275,18 +275,14 @@ public final class RealDisk implements Disk {
             WINDOWS.forceDirectory(directory);
             return;
         }
-        // On Linux and macOS a directory can be fsynced through a read-only channel. An interrupt closes the channel,
-        // so clear the flag first, and retry if an interrupt arrives during the fsync.
-        boolean interrupted = Thread.interrupted();
+        // On Linux and macOS a directory can be fsynced through a read-only channel.
         try {
-            while (true) {
+            var _ = Uninterruptible.io(() -> {
                 try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                     channel.force(true);
-                    return;
-                } catch (ClosedByInterruptException e) {
-                    interrupted |= Thread.interrupted();
+                    return true;
                 }
-            }
+            });
         } catch (FileSystemException e) { // open failed; the exception already names the path and cause
             throw e;
         } catch (IOException e) {
@@ -295,10 +291,6 @@ public final class RealDisk implements Disk {
                             + Files.getFileStore(directory).type() + "): " + e.getMessage()
                             + "; a crash could lose files there: choose a directory on a local disk, such as ext4 or xfs",
                     e);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MappedReadFileTest {
     private static final int BYTES = 100_000;
-    private static final int SEGMENT_BITS = 13; // several segments in a small file
 
     private final byte[] content = new byte[BYTES];
     private final Residency residency = new Residency();
@@ -40,9 +40,9 @@ class MappedReadFileTest {
     }
 
     @Test
-    void readsAnyPartAcrossSegments() throws IOException {
+    void readsAnyPart() throws IOException {
         SplittableRandom random = new SplittableRandom(2);
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             for (int i = 0; i < 1000; i++) {
                 int from = random.nextInt(BYTES);
                 int length = random.nextInt(BYTES - from + 1);
@@ -61,7 +61,7 @@ class MappedReadFileTest {
     void interruptsDuringAnOpenLeakNoMapping() throws Exception {
         FutureTask<Path> opens = new FutureTask<>(() -> {
             for (int i = 0; i < 200; i++) {
-                MappedReadFile.open(path, SEGMENT_BITS, residency).close();
+                MappedReadFile.open(path, residency).close();
             }
             return path.toRealPath();
         });
@@ -77,7 +77,7 @@ class MappedReadFileTest {
 
     @Test
     void readPastTheEndThrowsEofException() throws IOException {
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             assertThatThrownBy(() -> file.read(BYTES - 3, new byte[4], 0, 4))
                     .isInstanceOf(EOFException.class)
                     .hasMessageContaining(path.toString());
@@ -87,7 +87,7 @@ class MappedReadFileTest {
     @Test
     void anInterruptedThreadReadsAndKeepsItsFlag() throws IOException {
         Thread.currentThread().interrupt();
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             byte[] read = new byte[BYTES];
             file.read(0, read, 0, BYTES);
 
@@ -100,7 +100,7 @@ class MappedReadFileTest {
 
     @Test
     void deletedFileStaysReadable() throws IOException {
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             Files.delete(path);
             byte[] read = new byte[BYTES];
             file.read(0, read, 0, BYTES);
@@ -111,7 +111,7 @@ class MappedReadFileTest {
 
     @Test
     void readAfterCloseThrowsInsteadOfCrashing() throws IOException {
-        MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency);
+        MappedReadFile file = MappedReadFile.open(path, residency);
         file.close();
         file.close();
 
@@ -119,28 +119,58 @@ class MappedReadFileTest {
     }
 
     @Test
-    void closeWaitsForActiveReaders() throws Exception {
+    void readDuringACloseCompletesOrThrowsClosedChannelException() throws Exception {
         for (int round = 0; round < 50; round++) {
-            MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency);
-            Thread reader = new Thread(() -> {
-                byte[] read = new byte[BYTES];
-                try {
-                    while (true) {
-                        file.read(0, read, 0, BYTES);
-                    }
-                } catch (IOException e) {
-                    // expected: the file was closed
+            MappedReadFile file = MappedReadFile.open(path, residency);
+            CountDownLatch reading = new CountDownLatch(1);
+            FutureTask<Void> reads = new FutureTask<>(() -> {
+                while (true) {
+                    byte[] read = new byte[BYTES];
+                    file.read(0, read, 0, BYTES);
+                    reading.countDown();
+                    assertThat(Arrays.equals(read, content)).isTrue();
                 }
             });
-            reader.start();
+            Thread.ofPlatform().start(reads);
+            reading.await();
+
             file.close();
-            reader.join();
+
+            assertThatThrownBy(reads::get).hasCauseInstanceOf(ClosedChannelException.class);
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // the file must be sparse
+    void readsBeyondTheRangeOfAnInt() throws IOException {
+        long position = (1L << 32) - 7;
+        try (RandomAccessFile sparse = new RandomAccessFile(path.toString(), "rw")) {
+            sparse.seek(position);
+            sparse.write(content);
+        }
+        byte[] read = new byte[BYTES];
+
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
+            file.read(position, read, 0, BYTES);
+        }
+
+        assertThat(Arrays.equals(read, content)).isTrue();
+    }
+
+    @Test
+    void emptyFileOpens() throws IOException {
+        truncateTo(0);
+
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
+            file.read(0, new byte[0], 0, 0);
+
+            assertThat(file.size()).isZero();
         }
     }
 
     @Test
     void truncationIsDetectedOnRead() throws IOException {
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             truncateTo(10);
 
             assertThatThrownBy(() -> file.read(0, new byte[BYTES], 0, BYTES))
@@ -151,7 +181,7 @@ class MappedReadFileTest {
 
     @Test
     void truncationWithinAPageIsDetectedAfterAChecksumMismatch() throws IOException {
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             truncateTo(10);
             file.read(0, new byte[100], 0, 100);
 
@@ -163,7 +193,7 @@ class MappedReadFileTest {
 
     @Test
     void missingPageIsNotReadFromAnotherFileOfTheSameName() throws IOException {
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             truncateTo(0);
             Files.move(path, directory.resolve("renamed"));
             Files.write(path, content);
@@ -177,7 +207,7 @@ class MappedReadFileTest {
 
     @Test
     void restoredPageIsReadable() throws IOException {
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             truncateTo(0);
             assertThatThrownBy(() -> file.read(0, new byte[BYTES], 0, BYTES)).isInstanceOf(IOException.class);
             Files.write(path, content);
@@ -195,7 +225,7 @@ class MappedReadFileTest {
         try (RandomAccessFile sparse = new RandomAccessFile(path.toString(), "rw")) {
             sparse.setLength(8L << 30); // the pages of a hole are not cached until they are read
         }
-        try (MappedReadFile file = MappedReadFile.open(path, MappedReadFile.SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             for (long position = 0; position < file.size() && residency.isHigh(); position += 1 << 20) {
                 file.read(position, new byte[1], 0, 1);
             }
@@ -208,7 +238,7 @@ class MappedReadFileTest {
     void readsThatHitThePageCacheSwitchBackToTheMapping() throws IOException {
         residency.record(false);
         byte[] read = new byte[100];
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             for (int i = 0; i < 100 * Residency.HITS_TO_MAP && !residency.isHigh(); i++) {
                 file.read(5, read, 0, read.length);
                 assertThat(Arrays.equals(read, 0, 100, content, 5, 105)).isTrue();
@@ -220,7 +250,7 @@ class MappedReadFileTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void systemCallsDoNotReadAnotherFileOfTheSameName() throws IOException {
-        try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
             Files.move(path, directory.resolve("renamed"));
             Files.write(path, new byte[BYTES]);
             residency.record(false);

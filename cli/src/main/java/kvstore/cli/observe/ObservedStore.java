@@ -18,6 +18,7 @@ import kvstore.files.DiskActivity;
 import kvstore.files.DiskCounts;
 import kvstore.files.ObservedDisk;
 import kvstore.files.ObservedDisk.Work;
+import kvstore.internal.ForwardingCursor;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
@@ -192,14 +193,13 @@ final class ObservedStore extends TransparentStore {
     }
 
     /** Counts the I/O up to the first entry as a seek. Only a traced scan is recorded beyond that. */
-    private final class ObservedCursor implements Cursor {
-        private final Cursor cursor;
+    private final class ObservedCursor extends ForwardingCursor {
         private final Operation scan;
         private boolean positioned;
         private boolean closed;
 
         ObservedCursor(Cursor cursor, Operation scan) {
-            this.cursor = cursor;
+            super(cursor);
             this.scan = scan;
         }
 
@@ -212,16 +212,6 @@ final class ObservedStore extends TransparentStore {
             positioned = true;
             seeks.add(scan.activity);
             return found;
-        }
-
-        @Override
-        public byte[] key() {
-            return cursor.key();
-        }
-
-        @Override
-        public byte[] value() {
-            return cursor.value();
         }
 
         @Override

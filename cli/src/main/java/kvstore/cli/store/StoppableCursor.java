@@ -1,18 +1,15 @@
 package kvstore.cli.store;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import kvstore.Cursor;
+import kvstore.internal.ForwardingCursor;
 
 /** A cursor whose {@link #next} throws once a {@link StopRequest} was made. */
-final class StoppableCursor implements Cursor {
-    private final Cursor cursor;
+final class StoppableCursor extends ForwardingCursor {
     private final StopRequest stop;
 
     StoppableCursor(Cursor cursor, StopRequest stop) {
-        this.cursor = cursor;
+        super(cursor);
         this.stop = stop;
     }
 
@@ -20,30 +17,5 @@ final class StoppableCursor implements Cursor {
     public boolean next() throws IOException {
         stop.check();
         return cursor.next();
-    }
-
-    @Override
-    public byte[] key() {
-        return cursor.key();
-    }
-
-    @Override
-    public byte[] value() {
-        return cursor.value();
-    }
-
-    @Override
-    public Optional<Duration> timeToLive() {
-        return cursor.timeToLive();
-    }
-
-    @Override
-    public Optional<Instant> expiry() {
-        return cursor.expiry();
-    }
-
-    @Override
-    public void close() throws IOException {
-        cursor.close();
     }
 }

@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import kvstore.io.internal.Uninterruptible;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,17 +85,7 @@ public final class BackgroundWork {
      */
     public void awaitEnd() {
         synchronized (monitor) {
-            boolean interrupted = false;
-            while (started && !ended) {
-                try {
-                    monitor.wait();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            Uninterruptible.waitUntil(monitor, () -> !started || ended);
         }
     }
 

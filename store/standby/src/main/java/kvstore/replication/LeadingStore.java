@@ -6,10 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import kvstore.CheckpointMode;
 import kvstore.Cursor;
 import kvstore.Durability;
@@ -29,8 +26,6 @@ import kvstore.internal.WriteBatchInternal;
 import kvstore.net.StoreId;
 import kvstore.replication.v1.FetchReply;
 import kvstore.replication.v1.FetchRequest;
-import kvstore.replication.v1.Refusal;
-import kvstore.replication.v1.Refusal.Reason;
 import kvstore.txn.CommitTracker;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Durability.</b> The same as that of the underlying store. In every durability mode, a change is sent to
  * standbys only once it is durable on the leader, so a power failure never leaves a standby ahead of its leader.
  *
+ * <p>This is no {@link kvstore.ForwardingStore}, whose inherited methods would bypass the change log and the fence.
+ *
  * <p><b>Threads.</b> Thread-safe. Writes are serialized; a server batches the writes of concurrent clients.
  *
  * <p><b>Lifecycle.</b> Owns and closes the underlying store.
@@ -50,26 +47,20 @@ public final class LeadingStore implements LocalStore, ExpiryClock, StoreId.Sour
     private final ReplicatedStore replicated;
     private final KeyValueStore store;
     private final LeaderOptions leading;
-    private final boolean syncs;
+    private final LeaderRole role;
+    private final FetchHandler fetches;
     private final StandbyProgress copies;
     private final Object writing = new Object();
     private final CommitTracker commits = new CommitTracker();
     private final LeaderTransactions transactions;
-
-    /** Notified after a write, when a confirmation round starts, and on close. */
-    private final Object changeSignal = new Object();
-
-    /** The ID of a store that has never had a standby; 0 until it is needed. Its lineage will adopt it. */
-    private final AtomicLong firstId = new AtomicLong();
-
-    private volatile boolean closed;
 
     private LeadingStore(ReplicatedStore replicated, LeaderOptions leading, boolean syncs) {
         this.replicated = replicated;
         this.store = replicated.store();
         this.leading = leading;
         this.copies = new StandbyProgress(leading.confirmations());
-        this.syncs = syncs;
+        this.role = new LeaderRole(replicated, leading.ids(), writing);
+        this.fetches = new FetchHandler(replicated, role, copies, syncs, writing);
         this.transactions = new LeaderTransactions(store, commits, this::writeHereIf);
     }
 
@@ -129,7 +120,7 @@ public final class LeadingStore implements LocalStore, ExpiryClock, StoreId.Sour
     /** Commits a transaction, and waits for standbys like {@link #write}. They then also have all that it has read. */
     @Override
     public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
-        checkLeads();
+        role.checkLeads();
         if (batch.size() > 0) {
             transactions.writeIf(reads, batch);
             awaitConfirmation(replicated.position());
@@ -168,15 +159,13 @@ public final class LeadingStore implements LocalStore, ExpiryClock, StoreId.Sour
 
     private void writeHereIf(LeaderTransactions.Precondition precondition, WriteBatch batch) throws IOException {
         synchronized (writing) {
-            checkLeads();
+            role.checkLeads();
             precondition.check();
             if (batch.size() > 0) {
                 write(WriteBatchInternal.operations(batch), batch);
             }
         }
-        synchronized (changeSignal) {
-            changeSignal.notifyAll();
-        }
+        fetches.signal();
     }
 
     private void write(Operations operations, WriteBatch batch) throws IOException {
@@ -198,169 +187,37 @@ public final class LeadingStore implements LocalStore, ExpiryClock, StoreId.Sour
      */
     public CompletableFuture<@Nullable Void> confirmLead() {
         CompletableFuture<@Nullable Void> round = copies.beginRound(replicated.visiblePosition());
-        synchronized (changeSignal) {
-            changeSignal.notifyAll();
-        }
+        fetches.signal();
         return round;
-    }
-
-    /** Waits up to {@code millis} for an operation after {@code after}, a round after {@code round}, or close. */
-    void awaitNews(long after, long round, long millis) throws InterruptedException {
-        long deadline = System.nanoTime() + millis * 1_000_000;
-        synchronized (changeSignal) {
-            long left = millis;
-            while (replicated.position() <= after && copies.lastRound() <= round && !closed && left > 0) {
-                changeSignal.wait(left);
-                left = (deadline - System.nanoTime()) / 1_000_000;
-            }
-        }
     }
 
     /** Responds to a standby's fetch without waiting for new changes, and records the standby's progress. */
     public FetchReply fetch(FetchRequest request) throws IOException {
-        Lineage lineage = lineage();
-        long last = replicated.position();
-        ReplicationState state = replicated.state();
-        // Only an older standby can lack the store's format, which is read from disk.
-        int format = request.getFormat() < DivergenceCheck.FORMAT ? replicated.format() : DivergenceCheck.FORMAT;
-        Optional<Refusal> refusal = state != null && state.role() != Role.LEADER && !state.isFencedBy(request.getCopy())
-                ? Optional.of(DivergenceCheck.replaced(state))
-                : DivergenceCheck.refusal(request, format, lineage, last);
-        if (refusal.isPresent()) {
-            if (refusal.get().getReason() == Reason.REPLACED && request.getEpoch() > 0) {
-                abdicate(request.getSuccessor());
-            }
-            return FetchReply.newBuilder().setRefusal(refusal.get()).build();
-        }
-        replicated.changes().asked();
-        if (request.getStore() == 0) {
-            return begin();
-        }
-        if (request.getWhole()) {
-            // A standby that has just switched leaders still reports the previous leader's round; ignore that round.
-            boolean ours = request.getNewestReign() == lineage.newest().id();
-            copies.heard(request.getCopy(), request.getAfter(), ours ? request.getRound() : 0);
-        }
-        return request.getFence() ? fence(request, lineage) : changes(request, lineage, last);
-    }
-
-    /** Stops accepting requests, and returns changes up to a last operation that is final. */
-    private FetchReply fence(FetchRequest request, Lineage lineage) throws IOException {
-        synchronized (writing) {
-            ReplicationState state = Objects.requireNonNull(replicated.state());
-            if (state.role() == Role.LEADER) {
-                replicated.become(state.fencedBy(request.getCopy()));
-            } else if (!state.isFencedBy(request.getCopy())) {
-                return FetchReply.newBuilder()
-                        .setRefusal(DivergenceCheck.replaced(state))
-                        .build();
-            }
-        }
-        return changes(request, lineage, replicated.position());
-    }
-
-    private FetchReply changes(FetchRequest request, Lineage lineage, long last) throws IOException {
-        if (syncs) {
-            store.sync();
-        }
-        FetchReply.Builder reply =
-                FetchReply.newBuilder().setLastOperation(last).setRound(copies.lastRound());
-        reply.setFenced(Objects.requireNonNull(replicated.state()).isFenced());
-        if (request.getNewestReign() != lineage.newest().id()) {
-            reply.setLineage(lineage.toMessage());
-        }
-        try {
-            ChangeLog.Changes changes = replicated.changes().read(request.getAfter(), last, request.getMaxBytes());
-            return reply.addAllBatches(changes.batches())
-                    .setRemainingBytes(changes.remainingBytes())
-                    .build();
-        } catch (ChangeLog.GoneException e) {
-            return FetchReply.newBuilder()
-                    .setRefusal(DivergenceCheck.tooFarBehind())
-                    .build();
-        }
-    }
-
-    /** Responds to a new standby's first request. All changes after the operation in the response are retained. */
-    private FetchReply begin() throws IOException {
-        synchronized (writing) {
-            return FetchReply.newBuilder()
-                    .setLastOperation(replicated.position())
-                    .setLineage(lineage().toMessage())
-                    .build();
-        }
+        return fetches.fetch(request);
     }
 
     @Override
     public StoreId storeId() {
-        ReplicationState state = replicated.state();
-        return state == null
-                ? new StoreId(firstId.updateAndGet(id -> id == 0 ? leading.ids().getAsLong() : id), 0)
-                : new StoreId(state.lineage().store(), state.lineage().newest().epoch() - 1);
+        return role.storeId();
     }
 
-    /** Returns the store's lineage, creating it when the first standby connects. */
-    private Lineage lineage() throws IOException {
-        synchronized (writing) {
-            ReplicationState state = replicated.state();
-            if (state == null) {
-                Lineage first = Lineage.begin(storeId().value(), leading.ids().getAsLong());
-                state = new ReplicationState(Role.LEADER, leading.ids().getAsLong(), 0, 0, "", first);
-                replicated.become(state);
-            }
-            return state.lineage();
-        }
+    LeaderRole role() {
+        return role;
     }
 
-    /** Returns the address of the replaced leader, or empty if there is none or it has been notified. */
-    String predecessor() {
-        ReplicationState state = replicated.state();
-        return state == null ? "" : state.leader();
-    }
-
-    void forgetPredecessor() throws IOException {
-        synchronized (writing) {
-            ReplicationState state = replicated.state();
-            if (state != null) {
-                replicated.become(state.at(""));
-            }
-        }
-    }
-
-    /**
-     * Returns the request that notifies an old leader that it was replaced, which fences it.
-     *
-     * @param address the address at which the old leader's clients can reach this store
-     */
-    FetchRequest announcement(String address) throws IOException {
-        return DivergenceCheck.announcement(lineage(), address);
-    }
-
-    private void abdicate(String successor) throws IOException {
-        synchronized (writing) {
-            ReplicationState state = replicated.state();
-            if (state != null && (state.role() == Role.LEADER || (state.isFenced() && !successor.isEmpty()))) {
-                replicated.become(state.as(Role.REPLACED).at(successor));
-            }
-        }
-    }
-
-    private void checkLeads() throws NotLeaderException {
-        ReplicationState state = replicated.state();
-        if (state != null && state.role() != Role.LEADER) {
-            throw Standbys.notLeader(state);
-        }
+    FetchHandler fetches() {
+        return fetches;
     }
 
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
-        checkLeads();
+        role.checkLeads();
         return store.get(key);
     }
 
     @Override
     public @Nullable Entry find(byte[] key) throws IOException {
-        checkLeads();
+        role.checkLeads();
         return store.find(key);
     }
 
@@ -386,19 +243,19 @@ public final class LeadingStore implements LocalStore, ExpiryClock, StoreId.Sour
 
     @Override
     public Cursor scan(KeyRange range) throws IOException {
-        checkLeads();
+        role.checkLeads();
         return store.scan(range);
     }
 
     @Override
     public Cursor scanReverse(KeyRange range) throws IOException {
-        checkLeads();
+        role.checkLeads();
         return store.scanReverse(range);
     }
 
     @Override
     public Snapshot snapshot() throws IOException {
-        checkLeads();
+        role.checkLeads();
         return store.snapshot();
     }
 
@@ -489,10 +346,7 @@ public final class LeadingStore implements LocalStore, ExpiryClock, StoreId.Sour
 
     @Override
     public void close() throws IOException {
-        closed = true;
-        synchronized (changeSignal) {
-            changeSignal.notifyAll();
-        }
+        fetches.close();
         synchronized (writing) {
             replicated.close();
         }

@@ -4,8 +4,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.internal.ForwardingCursor;
 import kvstore.net.Address;
 import kvstore.net.Login;
 import kvstore.net.StoreConnection;
@@ -96,51 +95,30 @@ public final class RemoteLeader implements LeaderLink {
     }
 
     /** A cursor that translates I/O failures to {@link LeaderAwayException}. */
-    private static final class CursorOverNetwork implements Cursor {
+    private static final class CursorOverNetwork extends ForwardingCursor {
         private final StoreConnection connection;
         private final Snapshot snapshot;
-        private final Cursor entries;
 
-        CursorOverNetwork(StoreConnection connection, Snapshot snapshot, Cursor entries) {
+        CursorOverNetwork(StoreConnection connection, Snapshot snapshot, Cursor cursor) {
+            super(cursor);
             this.connection = connection;
             this.snapshot = snapshot;
-            this.entries = entries;
         }
 
         @Override
         public boolean next() throws IOException {
             try {
-                return entries.next();
+                return cursor.next();
             } catch (IOException e) {
                 throw away(e);
             }
         }
 
         @Override
-        public byte[] key() {
-            return entries.key();
-        }
-
-        @Override
-        public byte[] value() {
-            return entries.value();
-        }
-
-        @Override
-        public Optional<Duration> timeToLive() {
-            return entries.timeToLive();
-        }
-
-        @Override
-        public Optional<Instant> expiry() {
-            return entries.expiry();
-        }
-
-        @Override
         public void close() throws IOException {
             try (connection;
                     snapshot;
-                    entries) {
+                    cursor) {
                 return;
             } catch (IOException e) {
                 throw away(e);

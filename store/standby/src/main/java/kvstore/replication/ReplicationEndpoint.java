@@ -51,7 +51,7 @@ public final class ReplicationEndpoint extends ReplicationGrpc.ReplicationImplBa
             boolean hasNews =
                     reply.hasRefusal() || reply.getBatchesCount() > 0 || reply.getRound() != request.getRound();
             if (wait > 0 && !hasNews) {
-                store.awaitNews(request.getAfter(), reply.getRound(), wait);
+                store.fetches().awaitChange(request.getAfter(), reply.getRound(), wait);
                 // Measured first: the standby takes the reply to include all writes up to this time.
                 int waitedMillis = (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
                 reply = store.fetch(request).toBuilder()

@@ -38,16 +38,16 @@ public final class Succession implements Closeable {
         this.login = login;
         this.store = store;
         this.address = address;
-        if (!store.predecessor().isEmpty()) {
+        if (!store.role().predecessor().isEmpty()) {
             Future<?> _ = thread.scheduleWithFixedDelay(this::tell, 0, SECONDS_BETWEEN, TimeUnit.SECONDS);
         }
     }
 
     private void tell() {
-        try (RemoteLeader old = new RemoteLeader(store.predecessor(), login)) {
-            if (isReplaced(old, store.announcement(address))) {
+        try (RemoteLeader old = new RemoteLeader(store.role().predecessor(), login)) {
+            if (isReplaced(old, store.role().announcement(address))) {
                 LOG.info("{} was notified that this store has replaced it", old.address());
-                store.forgetPredecessor();
+                store.role().forgetPredecessor();
                 thread.shutdown();
             }
         } catch (IOException | RuntimeException e) {

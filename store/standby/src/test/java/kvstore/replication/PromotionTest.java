@@ -115,9 +115,9 @@ class PromotionTest {
         second.promote();
         try (LeadingStore leader = second.lead();
                 LeadingStore old = first.lead()) {
-            assertThat(leader.predecessor()).isEqualTo("leader:1");
+            assertThat(leader.role().predecessor()).isEqualTo("leader:1");
 
-            assertThat(Succession.isReplaced(new DirectLink(old), leader.announcement("here:2")))
+            assertThat(Succession.isReplaced(new DirectLink(old), leader.role().announcement("here:2")))
                     .isTrue();
 
             assertThatThrownBy(() -> old.get(bytes("a"))).hasMessageContaining("here:2 leads since");

@@ -64,7 +64,7 @@ class SwitchoverTest {
         promote(second, link);
 
         try (LeadingStore promoted = second.lead()) {
-            assertThat(Succession.isReplaced(link, promoted.announcement("here:2")))
+            assertThat(Succession.isReplaced(link, promoted.role().announcement("here:2")))
                     .isTrue();
             assertThatThrownBy(() -> primary.get(bytes("a"))).hasMessageContaining("here:2 leads since");
             primary.close();

@@ -1,15 +1,13 @@
 package kvstore.map;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import kvstore.Cursor;
 import kvstore.explain.Action;
 import kvstore.explain.Figure;
 import kvstore.explain.Outcome;
 import kvstore.explain.Place;
 import kvstore.explain.Trace;
+import kvstore.internal.ForwardingCursor;
 import org.jspecify.annotations.Nullable;
 
 /** Records the map steps of reads and writes in an optional {@link Trace}. */
@@ -56,15 +54,14 @@ final class MapSteps {
         trace.at(Place.Kind.MAP, "map");
     }
 
-    private static final class TracedCursor implements Cursor {
-        private final Cursor cursor;
+    private static final class TracedCursor extends ForwardingCursor {
         private final Trace trace;
         private long entries;
         private long nanos;
         private boolean closed;
 
         TracedCursor(Cursor cursor, Trace trace) {
-            this.cursor = cursor;
+            super(cursor);
             this.trace = trace;
         }
 
@@ -75,26 +72,6 @@ final class MapSteps {
             nanos += System.nanoTime() - started;
             entries += more ? 1 : 0;
             return more;
-        }
-
-        @Override
-        public byte[] key() {
-            return cursor.key();
-        }
-
-        @Override
-        public byte[] value() {
-            return cursor.value();
-        }
-
-        @Override
-        public Optional<Duration> timeToLive() {
-            return cursor.timeToLive();
-        }
-
-        @Override
-        public Optional<Instant> expiry() {
-            return cursor.expiry();
         }
 
         @Override

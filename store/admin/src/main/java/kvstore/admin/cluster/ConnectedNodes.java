@@ -287,7 +287,7 @@ public final class ConnectedNodes implements ClusterNodes {
                 if (status.isPresent()) {
                     GroupStatus first = status.get().getGroups(0);
                     first.getMembersList().forEach(member -> known.add(member.getAddress()));
-                    if (!first.getLeader().isEmpty() && !Health.hasStalledDisk(status.get())) {
+                    if (!first.getLeader().isEmpty() && Health.of(status.get()).followsLeader()) {
                         return address;
                     }
                     unhealthy.add(address);

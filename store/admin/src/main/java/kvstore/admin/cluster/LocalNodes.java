@@ -101,7 +101,7 @@ final class LocalNodes implements ClusterNodes {
         for (LocalNode node : nodes) {
             Optional<NodeStatus> status = node.status().filter(NodeState::belongs);
             if (status.isPresent()) {
-                if (!Health.hasStalledDisk(status.get())) {
+                if (Health.of(status.get()).followsLeader()) {
                     return Optional.of(node);
                 }
                 stalled.add(node);

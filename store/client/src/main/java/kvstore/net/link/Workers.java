@@ -9,6 +9,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.io.internal.Uninterruptible;
 
 /** Thread pools for blocking disk work, which must stay off the network threads. */
 public final class Workers {
@@ -75,20 +76,7 @@ public final class Workers {
     /** Waits uninterruptibly for termination. Returns false on timeout. */
     public static boolean awaitEnd(End end, int seconds) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return end.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return Uninterruptible.await(() -> end.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
     }
 
     /** A timed wait for termination, such as {@link ExecutorService#awaitTermination}. */

@@ -36,10 +36,6 @@ public record Health(ReplicaHealth store, boolean diskStalled, boolean diskFull,
         return node.getGroupsList().stream().map(Health::of).reduce(FIT, Health::worst);
     }
 
-    public static boolean hasStalledDisk(NodeStatus node) {
-        return of(node).diskStalled;
-    }
-
     private Health worst(Health other) {
         return new Health(
                 store.compareTo(other.store) > 0 ? store : other.store,

@@ -35,6 +35,7 @@ import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.directory.DataDirectory;
 import kvstore.io.Disk;
+import kvstore.io.internal.Uninterruptible;
 import kvstore.net.link.Workers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -230,23 +231,12 @@ public final class HostedGroups implements Closeable {
                 }))
                 .toList();
         IOException failure = null;
-        boolean interrupted = false;
         for (Future<?> work : begun) {
-            boolean ended = false;
-            while (!ended) {
-                try {
-                    work.get();
-                    ended = true;
-                } catch (ExecutionException e) {
-                    failure = new IOException(String.valueOf(e.getCause()), e);
-                    ended = true;
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
+            try {
+                var _ = Uninterruptible.<Object, ExecutionException>await(work::get);
+            } catch (ExecutionException e) {
+                failure = new IOException(String.valueOf(e.getCause()), e);
             }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
         }
         if (failure != null) {
             throw failure;

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -68,6 +67,7 @@ import kvstore.cluster.v1.TakeChecksumRequest;
 import kvstore.io.Disk;
 import kvstore.io.internal.BackgroundThreads;
 import kvstore.net.link.Authentication;
+import kvstore.net.link.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -157,7 +157,6 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         try {
             if (!replies.isEmpty()) {
                 asker.onNext(replies.remove(0).toBuilder()
-                        .setAcceptsBatches(true)
                         .setPadding(request.getPadding())
                         .addAllOthers(replies)
                         .build());
@@ -186,8 +185,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
             reply.setLastIndex(member.lastIndex()).setApplied(member.applied());
         }
         return reply.setTerm(member.term())
-                .setLeaderUnreachable(group.neighbours().isLeaderUnreachable())
-                .setNamesReceivers(true);
+                .setLeaderUnreachable(group.neighbours().isLeaderUnreachable());
     }
 
     private void hangUp(StreamObserver<ConfirmReply> asker) {
@@ -398,8 +396,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     }
 
     private static RuntimeException unavailable(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.unwrap(failure);
         return Status.UNAVAILABLE
                 .withDescription(cause.getMessage())
                 .withCause(cause)

@@ -9,6 +9,7 @@ import kvstore.KeyRange;
 import kvstore.LocalStore;
 import kvstore.Reader;
 import kvstore.Snapshot;
+import kvstore.internal.ForwardingCursor;
 import kvstore.io.Disk;
 import org.jspecify.annotations.Nullable;
 
@@ -112,12 +113,9 @@ final class MonitoredStore extends ForwardingStore {
         }
     }
 
-    /** Has no TTLs to forward, because a group keeps its deadlines in the values. */
-    private final class MonitoredCursor implements Cursor {
-        private final Cursor cursor;
-
+    private final class MonitoredCursor extends ForwardingCursor {
         MonitoredCursor(Cursor cursor) {
-            this.cursor = cursor;
+            super(cursor);
         }
 
         @Override
@@ -127,21 +125,6 @@ final class MonitoredStore extends ForwardingStore {
             } catch (IOException e) {
                 throw integrity.recordRead(e);
             }
-        }
-
-        @Override
-        public byte[] key() {
-            return cursor.key();
-        }
-
-        @Override
-        public byte[] value() {
-            return cursor.value();
-        }
-
-        @Override
-        public void close() throws IOException {
-            cursor.close();
         }
     }
 }
