@@ -66,20 +66,18 @@ call :run
 if not "%kv_status%"=="%kv_outdated%" exit /b %kv_status%
 
 :build
-set "kv_previous=cli\target\windows\%kv_build%"
 set "kv_build=build-%RANDOM%%RANDOM%"
 set "kv_run=%kv_builds%\%kv_build%"
-set "kv_log=%kv_builds%\build.log"
 mkdir "%kv_run%" 2>nul
 if not exist "%kv_run%" goto read_only
 echo building>"%kv_run%\stamp"
 pushd "%kv_home%"
-call :update
+call :find_maven
+set kv_tool=packages\program\src\main\java\kvstore\build\launch\Build.java
+"%kv_java%" -XX:TieredStopAtLevel=1 %kv_tool% . cli\target\windows\%kv_build% cmd /c %kv_command% 1>&2 <nul
+set kv_status=%errorlevel%
 popd
-if "%kv_status%"=="no_maven" goto no_maven
-if not "%kv_status%"=="0" goto build_failed
-for %%f in (kv-course.jar kv.jar build.properties) do copy "%kv_home%\cli\target\%%f" "%kv_run%\%%f" >nul 2>nul
-if not exist "%kv_run%\kv.jar" goto build_failed
+if not "%kv_status%"=="0" exit /b 70
 >"%kv_builds%\current" echo %kv_build%
 rem Windows does not rename a directory with an open file. So earlier builds stay as long as they run.
 for /d %%d in ("%kv_builds%\build-*") do if not "%%~nxd"=="%kv_build%" move "%%d" "%kv_builds%\unused" >nul 2>nul && rmdir /s /q "%kv_builds%\unused"
@@ -87,36 +85,16 @@ set "kv_stamp="
 call :run
 exit /b %kv_status%
 
-rem Patches the previous build if possible. A full build recreates all jars, because an interrupted one may have truncated any.
-:update
-set kv_incremental=-XX:TieredStopAtLevel=1 kvstore.cli.launch.IncrementalBuild
-"%kv_java%" -cp cli\target\kv.jar %kv_incremental% check >nul 2>nul <nul
-set kv_status=%errorlevel%
-if "%kv_status%"=="0" exit /b 0
-set kv_status=no_maven
-call :find_maven
-if not defined kv_command exit /b 0
-set kv_command=%kv_command% -B -ntp -Dstyle.color=never -am -Dmaven.test.skip=true package
-echo kv: building... ^(cli\target\windows\build.log^) 1>&2
-"%kv_java%" -cp %kv_previous%\kv.jar %kv_incremental% patch %kv_previous% cmd /c %kv_command% >"%kv_log%" 2>&1 <nul
-set kv_status=%errorlevel%
-if "%kv_status%"=="0" exit /b 0
-if "%kv_status%"=="70" exit /b 0
-call %kv_command% -pl course -Dmaven.jar.forceCreation >"%kv_log%" 2>&1 <nul
-set kv_status=%errorlevel%
-exit /b 0
-
 rem Selects the Maven on PATH if the root POM accepts its version, and otherwise the wrapper.
 :find_maven
-set "kv_command="
+set kv_command=mvn.cmd
 if exist mvnw.cmd set "kv_command=.\mvnw.cmd"
 set "kv_maven="
 for %%m in (mvn.cmd) do set "kv_maven=%%~$PATH:m"
 if not exist "%kv_maven%" exit /b 0
-if not defined kv_command set kv_command=mvn.cmd
-call mvn.cmd -B -v >"%kv_log%" 2>nul <nul
+call mvn.cmd -B -v >cli\target\windows\maven.log 2>nul <nul
 set kv_version=0
-for /f "tokens=2-5 delims=.- " %%a in (cli\target\windows\build.log) do if "%%a"=="Maven" if "%%b"=="3" set /a kv_version=%%c*100+%%d
+for /f "tokens=2-5 delims=.- " %%a in (cli\target\windows\maven.log) do if "%%a"=="Maven" if "%%b"=="3" set /a kv_version=%%c*100+%%d
 if %kv_version% geq 1000 set kv_command=mvn.cmd
 exit /b 0
 
@@ -141,15 +119,6 @@ exit /b 127
 echo kv: "%kv_java%" is Java %kv_found%; kv needs Java 25 or later 1>&2
 exit /b 127
 
-:no_maven
-echo kv: there is no mvn on PATH; install Maven 3.10 to build kv 1>&2
-exit /b 70
-
 :read_only
 echo kv: cannot write to cli\target, which the build needs 1>&2
-exit /b 70
-
-:build_failed
-echo kv: the build failed; it needs a JDK, 25 or later. cli\target\windows\build.log says why: 1>&2
-type "%kv_log%" 1>&2
 exit /b 70

@@ -1,9 +1,13 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <groupId>kvstore</groupId>
+  <parent>
+    <groupId>kvstore</groupId>
+    <artifactId>versions</artifactId>
+    <version>0.9.0</version>
+    <relativePath>versions.xml</relativePath>
+  </parent>
   <artifactId>kvstore</artifactId>
-  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Distributed key-value store</name>
   <description>A key-value store in Java, built week by week: each milestone is a module of its own.</description>
@@ -47,6 +51,8 @@
     <module>course/crash-lab</module>
     <module>course/site</module>
     <module>course</module>
+    <module>packages/patches</module>
+    <module>packages/program</module>
     <module>integration-tests</module>
   </modules>
 
@@ -83,495 +89,12 @@
     <tests.skip.long>true</tests.skip.long>
     <!-- Long tests start nodes from the jar, so their profiles make ./kv include a server's classes in its first archive. -->
     <tests.record>command</tests.record>
-    <!-- Set by the incremental build of ./kv, which writes kv.jar and kv-course.jar itself. -->
-    <kv.patch>false</kv.patch>
 
-    <archunit.version>1.5.1</archunit.version>
-    <asm.version>9.11.1</asm.version>
-    <assertj.version>3.27.7</assertj.version>
-    <aws-sdk.version>2.61.10</aws-sdk.version>
-    <bouncycastle.version>1.87</bouncycastle.version>
-    <caffeine.version>3.3.1</caffeine.version>
-    <commonmark.version>0.33.0</commonmark.version>
-    <commons-io.version>2.22.0</commons-io.version>
-    <commons-rng.version>1.7</commons-rng.version>
-    <errorprone.version>2.54.0</errorprone.version>
-    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
-    <fastcsv.version>4.4.1</fastcsv.version>
-    <gson.version>2.15.0</gson.version>
-    <grpc.version>1.86.0</grpc.version>
-    <guava-testlib.version>33.8.0-jre</guava-testlib.version>
-    <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jazzer.version>0.30.0</jazzer.version>
-    <jedis.version>8.0.2</jedis.version>
-    <jgit.version>8.0.0.202612020050-r</jgit.version>
-    <jline.version>4.7.1</jline.version>
-    <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>6.1.3</junit.version>
-    <kafka.version>4.4.0</kafka.version>
-    <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <lincheck.version>3.7</lincheck.version>
-    <lz4.version>1.17.1</lz4.version>
-    <netty.version>4.2.22.Final</netty.version>
-    <nullaway.version>0.14.4</nullaway.version>
-    <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <picocli.version>4.7.7</picocli.version>
-    <progressbar.version>0.10.2</progressbar.version>
-    <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.37.1</protobuf.version>
-    <!-- Generated code rejects a runtime older than its compiler, so this is the oldest protobuf-java that an application can use with
-         kvstore-client. See docs/install.md before raising it. -->
-    <protoc.version>4.32.1</protoc.version>
-    <!-- See docs/internals/ratis.md before raising it. -->
-    <ratis.version>3.3.0</ratis.version>
-    <slf4j.version>2.0.20</slf4j.version>
-    <surefire.version>3.7.0</surefire.version>
-    <zstd.version>1.6.0-3</zstd.version>
+    <!-- Matches "make-upstream [week2-lsm, cli]", Maven's description of a build, if -pl selects only other modules than this one. -->
+    <tests.unselected>^make-upstream (?!\[\])(?!.*(?&lt;![\w-])(kvstore-)?${project.basedir.name}(?![\w-])).*</tests.unselected>
+    <!-- The property that is then set. A module with a test jar names skipTests instead, so that its tests are still compiled. -->
+    <tests.unselected.property>maven.test.skip</tests.unselected.property>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.junit</groupId>
-        <artifactId>junit-bom</artifactId>
-        <version>${junit.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>common</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>protocol</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>test-support</artifactId>
-        <version>${project.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week1-wal</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week2-lsm</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week3-compaction</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week4-network</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week5-hashing</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week6-replication</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week7-raft</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week11-transactions</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week9-cluster</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week10-production</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>week12-etcd</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>wal</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>lsm</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>leveled</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>view</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>base</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>client</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>server</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>redis</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>admin</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>sharded</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>standby</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>cluster</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>operations</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>etcd-protocol</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>etcd</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>benchmarks</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>crash-lab</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>site</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>cli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>kvstore</groupId>
-        <artifactId>course</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.protobuf</groupId>
-        <artifactId>protobuf-java</artifactId>
-        <version>${protobuf.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.protobuf</groupId>
-        <artifactId>protobuf-java-util</artifactId>
-        <version>${protobuf.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-netty-shaded</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-protobuf</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-services</artifactId>
-        <version>${grpc.version}</version>
-        <exclusions>
-          <!-- Only needed for gRPC's binary call log, which is unused. -->
-          <exclusion>
-            <groupId>com.google.protobuf</groupId>
-            <artifactId>protobuf-java-util</artifactId>
-          </exclusion>
-          <!-- A different build of the Guava that the rest of gRPC uses. -->
-          <exclusion>
-            <groupId>com.google.guava</groupId>
-            <artifactId>guava</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-stub</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.lettuce</groupId>
-        <artifactId>lettuce-core</artifactId>
-        <version>${lettuce.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-server</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcprov-jdk18on</artifactId>
-        <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jspecify</groupId>
-        <artifactId>jspecify</artifactId>
-        <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>at.yawk.lz4</groupId>
-        <artifactId>lz4-java</artifactId>
-        <version>${lz4.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.ben-manes.caffeine</groupId>
-        <artifactId>caffeine</artifactId>
-        <version>${caffeine.version}</version>
-        <exclusions>
-          <!-- Compile-time annotations. -->
-          <exclusion>
-            <groupId>com.google.errorprone</groupId>
-            <artifactId>error_prone_annotations</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <!-- Caffeine and Gson ask for different versions of these annotations. -->
-      <dependency>
-        <groupId>com.google.errorprone</groupId>
-        <artifactId>error_prone_annotations</artifactId>
-        <version>${errorprone-annotations.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.luben</groupId>
-        <artifactId>zstd-jni</artifactId>
-        <version>${zstd.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-jdk14</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-nop</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>info.picocli</groupId>
-        <artifactId>picocli</artifactId>
-        <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jline</groupId>
-        <artifactId>jline-reader</artifactId>
-        <version>${jline.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jline</groupId>
-        <artifactId>jline-terminal</artifactId>
-        <version>${jline.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jline</groupId>
-        <artifactId>jline-terminal-jni</artifactId>
-        <version>${jline.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jline</groupId>
-        <artifactId>jline-native</artifactId>
-        <version>${jline.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.code.gson</groupId>
-        <artifactId>gson</artifactId>
-        <version>${gson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>software.amazon.awssdk</groupId>
-        <artifactId>s3</artifactId>
-        <version>${aws-sdk.version}</version>
-        <exclusions>
-          <!-- The JDK's HTTP client is used instead. -->
-          <exclusion>
-            <groupId>software.amazon.awssdk</groupId>
-            <artifactId>apache5-client</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>software.amazon.awssdk</groupId>
-            <artifactId>netty-nio-client</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>commons-io</groupId>
-        <artifactId>commons-io</artifactId>
-        <version>${commons-io.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>de.siegmar</groupId>
-        <artifactId>fastcsv</artifactId>
-        <version>${fastcsv.version}</version>
-      </dependency>
-      <!-- Only the merge algorithm is used, which needs none of JGit's dependencies. -->
-      <dependency>
-        <groupId>org.eclipse.jgit</groupId>
-        <artifactId>org.eclipse.jgit</artifactId>
-        <version>${jgit.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark-ext-gfm-tables</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark-ext-heading-anchor</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-rng-sampling</artifactId>
-        <version>${commons-rng.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.hdrhistogram</groupId>
-        <artifactId>HdrHistogram</artifactId>
-        <version>${hdrhistogram.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>me.tongfei</groupId>
-        <artifactId>progressbar</artifactId>
-        <version>${progressbar.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.assertj</groupId>
-        <artifactId>assertj-core</artifactId>
-        <version>${assertj.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.code-intelligence</groupId>
-        <artifactId>jazzer-junit</artifactId>
-        <version>${jazzer.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>redis.clients</groupId>
-        <artifactId>jedis</artifactId>
-        <version>${jedis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jetbrains.lincheck</groupId>
-        <artifactId>lincheck</artifactId>
-        <version>${lincheck.version}</version>
-        <scope>test</scope>
-        <exclusions>
-          <!-- Only needed for an IDE plugin. -->
-          <exclusion>
-            <groupId>org.java-websocket</groupId>
-            <artifactId>Java-WebSocket</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit6</artifactId>
-        <version>${archunit.version}</version>
-        <scope>test</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <!-- Every module has these: null annotations to compile, and JUnit and AssertJ to test. -->
   <dependencies>
@@ -747,176 +270,6 @@
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
-          <configuration>
-            <!-- Libraries are relocated to avoid clashes with those of an application that has this jar on its class path. The
-                 exceptions have native code bound to class names: LZ4, Zstandard and part of JLine. The first matching rule
-                 applies. Avoid "excludes" and "rawString" here: they are evaluated for every name, which doubles the time. -->
-            <relocations>
-              <relocation>
-                <pattern>com.github.benmanes</pattern>
-                <shadedPattern>kvjar.com.github.benmanes</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>com.google</pattern>
-                <shadedPattern>kvjar.com.google</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>de.siegmar</pattern>
-                <shadedPattern>kvjar.de.siegmar</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>io.grpc</pattern>
-                <shadedPattern>kvjar.io.grpc</shadedPattern>
-              </relocation>
-              <!-- The Netty of netty.version takes the place of gRPC's own copy: see store/admin/pom.xml. -->
-              <relocation>
-                <pattern>io.netty</pattern>
-                <shadedPattern>kvjar.io.grpc.netty.shaded.io.netty</shadedPattern>
-              </relocation>
-              <relocation>
-                <!-- Matches io.netty.versions.properties; a pattern cannot contain a literal dot. -->
-                <pattern>META-INF/io</pattern>
-                <shadedPattern>META-INF/kvjar/io</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>io.perfmark</pattern>
-                <shadedPattern>kvjar.io.perfmark</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>io.prometheus</pattern>
-                <shadedPattern>kvjar.io.prometheus</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>me.tongfei</pattern>
-                <shadedPattern>kvjar.me.tongfei</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.HdrHistogram</pattern>
-                <shadedPattern>kvjar.org.HdrHistogram</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.apache.commons.io</pattern>
-                <shadedPattern>kvjar.org.apache.commons.io</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.apache.commons.rng</pattern>
-                <shadedPattern>kvjar.org.apache.commons.rng</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.apache.ratis.util.JmxRegister</pattern>
-                <shadedPattern>kvstore.cluster.ratis.NoJmx</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.apache.ratis</pattern>
-                <shadedPattern>kvjar.org.apache.ratis</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.bouncycastle</pattern>
-                <shadedPattern>kvjar.org.bouncycastle</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.commonmark</pattern>
-                <shadedPattern>kvjar.org.commonmark</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.eclipse.jgit</pattern>
-                <shadedPattern>kvjar.org.eclipse.jgit</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.jline.nativ</pattern>
-                <shadedPattern>org.jline.nativ</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.jline</pattern>
-                <shadedPattern>kvjar.org.jline</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.reactivestreams</pattern>
-                <shadedPattern>kvjar.org.reactivestreams</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>org.slf4j</pattern>
-                <shadedPattern>kvjar.org.slf4j</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>software.amazon</pattern>
-                <shadedPattern>kvjar.software.amazon</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>META-INF.jline</pattern>
-                <shadedPattern>META-INF.kvjar.jline</shadedPattern>
-              </relocation>
-              <relocation>
-                <pattern>picocli</pattern>
-                <shadedPattern>kvjar.picocli</shadedPattern>
-              </relocation>
-            </relocations>
-          </configuration>
-          <executions>
-            <!-- Configuration shared by kv.jar and kv-course.jar. Their modules bind it to a phase. -->
-            <execution>
-              <id>kv</id>
-              <goals>
-                <goal>shade</goal>
-              </goals>
-              <phase>none</phase>
-              <configuration>
-                <skip>${kv.patch}</skip>
-                <filters>
-                  <filter>
-                    <artifact>org.apache.ratis:ratis-common</artifact>
-                    <excludes>
-                      <!-- Replaced by our own class. -->
-                      <exclude>org/apache/ratis/util/JmxRegister.class</exclude>
-                    </excludes>
-                  </filter>
-                  <filter>
-                    <!-- Used only to encode certificates. Keys and signatures use the JDK's providers. -->
-                    <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
-                    <includes>
-                      <include>org/bouncycastle/asn1/*</include>
-                      <include>org/bouncycastle/asn1/x500/**</include>
-                      <include>org/bouncycastle/asn1/x509/*</include>
-                      <include>org/bouncycastle/**/*ObjectIdentifiers.class</include>
-                      <include>org/bouncycastle/crypto/Digest.class</include>
-                      <include>org/bouncycastle/util/**</include>
-                    </includes>
-                  </filter>
-                  <filter>
-                    <artifact>*:*</artifact>
-                    <excludes>
-                      <exclude>META-INF/*.SF</exclude>
-                      <exclude>META-INF/*.DSA</exclude>
-                      <exclude>META-INF/*.RSA</exclude>
-                      <exclude>META-INF/**/MANIFEST.MF</exclude>
-                      <exclude>META-INF/jline/**</exclude>
-                      <exclude>META-INF/maven/**</exclude>
-                      <exclude>META-INF/native-image/**</exclude>
-                      <!-- Netty's native code, which is bound to class names. JDK sockets are used instead. -->
-                      <exclude>META-INF/native/**</exclude>
-                      <exclude>META-INF/proguard/**</exclude>
-                      <exclude>META-INF/services/org.jline.*</exclude>
-                      <exclude>META-INF/services/reactor.*</exclude>
-                      <exclude>META-INF/versions/*/module-info.class</exclude>
-                      <exclude>*.proto</exclude>
-                      <!-- Ratis' bundled gRPC is unused, because its messages use another transport. -->
-                      <exclude>org/apache/ratis/thirdparty/com/google/gson/**</exclude>
-                      <exclude>org/apache/ratis/thirdparty/io/grpc/**</exclude>
-                      <exclude>org/apache/ratis/thirdparty/io/netty/bootstrap/**</exclude>
-                      <exclude>org/apache/ratis/thirdparty/io/netty/channel/**</exclude>
-                      <exclude>org/apache/ratis/thirdparty/io/netty/handler/**</exclude>
-                      <exclude>org/apache/ratis/thirdparty/io/netty/resolver/**</exclude>
-                      <exclude>android/**</exclude>
-                      <exclude>google/**/*.proto</exclude>
-                      <exclude>grpc/**/*.proto</exclude>
-                      <exclude>module-info.class</exclude>
-                      <exclude>ratis-version.properties</exclude>
-                    </excludes>
-                  </filter>
-                </filters>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -962,40 +315,44 @@
     </pluginManagement>
     <plugins>
       <!-- Makes "mvn test -pl week2-lsm" run that module's tests only. .mvn/maven.config adds also-make, so that the command works in a
-           fresh clone. This sets skipTests in the modules that are built only as dependencies. -->
+           fresh clone. The modules that are built only as dependencies neither compile nor run their tests. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.9.1</version>
         <executions>
           <execution>
-            <id>skip-tests-of-dependencies</id>
+            <id>select-tests</id>
             <goals>
-              <goal>regex-property</goal>
+              <goal>regex-properties</goal>
             </goals>
-            <phase>process-test-classes</phase>
+            <phase>generate-test-sources</phase>
             <configuration>
-              <name>skipTests</name>
-              <!-- For example "make-upstream [week2-lsm, cli]". A value that does not match is kept, and counts as false. -->
-              <value>${session.request.makeBehavior} ${session.request.selectedProjects}</value>
-              <regex>^make-upstream (?!\[\])(?!.*(?&lt;![\w-])(kvstore-)?${project.basedir.name}(?![\w-])).*</regex>
-              <replacement>true</replacement>
-              <failIfNoMatch>false</failIfNoMatch>
-            </configuration>
-          </execution>
-          <!-- Without -pl, most modules lack the test that -Dtest names. kvstore.suite.NamedTestExists then rejects a mistyped name. -->
-          <execution>
-            <id>require-named-test-in-selected-modules</id>
-            <goals>
-              <goal>regex-property</goal>
-            </goals>
-            <phase>process-test-classes</phase>
-            <configuration>
-              <name>surefire.failIfNoSpecifiedTests</name>
-              <value>selected ${session.request.selectedProjects}</value>
-              <regex>^selected (?!\[\]).*</regex>
-              <replacement>true</replacement>
-              <failIfNoMatch>false</failIfNoMatch>
+              <!-- A value that does not match is kept, and counts as false. -->
+              <regexPropertySettings>
+                <regexPropertySetting>
+                  <name>skipTests</name>
+                  <value>${session.request.makeBehavior} ${session.request.selectedProjects}</value>
+                  <regex>${tests.unselected}</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </regexPropertySetting>
+                <regexPropertySetting>
+                  <name>${tests.unselected.property}</name>
+                  <value>${session.request.makeBehavior} ${session.request.selectedProjects}</value>
+                  <regex>${tests.unselected}</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </regexPropertySetting>
+                <!-- Without -pl, most modules lack the test that -Dtest names. kvstore.suite.NamedTestExists then rejects a mistyped name. -->
+                <regexPropertySetting>
+                  <name>surefire.failIfNoSpecifiedTests</name>
+                  <value>selected ${session.request.selectedProjects}</value>
+                  <regex>^selected (?!\[\]).*</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </regexPropertySetting>
+              </regexPropertySettings>
             </configuration>
           </execution>
         </executions>
@@ -1004,7 +361,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>tools-and-dependencies</id>
+            <id>tools</id>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -1017,8 +374,25 @@
                   <!-- Prereleases of Maven 4 sort below "4". .mvn/run and kv.cmd check the same range. -->
                   <version>[3.10.0,3.999)</version>
                 </requireMavenVersion>
-                <dependencyConvergence />
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Installed modules need their whole chain of parents. -->
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>versions</id>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <phase>install</phase>
+            <inherited>false</inherited>
+            <configuration>
+              <file>${project.basedir}/versions.xml</file>
+              <pomFile>${project.basedir}/versions.xml</pomFile>
             </configuration>
           </execution>
         </executions>
@@ -1027,42 +401,6 @@
   </build>
 
   <profiles>
-    <!-- Relocates the classes of one module, for the incremental build of ./kv. See docs/internals/build.md. -->
-    <profile>
-      <id>patch</id>
-      <activation>
-        <property>
-          <name>kv.patch</name>
-        </property>
-        <file>
-          <exists>${basedir}/target/patch</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-shade-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>patch</id>
-                <goals>
-                  <goal>shade</goal>
-                </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/patch/relocated.jar</outputFile>
-                  <createDependencyReducedPom>false</createDependencyReducedPom>
-                  <artifactSet>
-                    <includes>
-                      <include>kvstore:${project.artifactId}</include>
-                    </includes>
-                  </artifactSet>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Compiles a week's simulator, checker or adapter from src/support, so that src/main has only what a learner should read. A module
          of their own is not possible: they use the week's classes, and the week's tests use them. -->
     <profile>
@@ -1260,6 +598,22 @@
       <id>static-analysis</id>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>dependencies</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <dependencyConvergence />
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>

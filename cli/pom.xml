@@ -9,6 +9,11 @@
   <artifactId>cli</artifactId>
   <name>Shell and command line</name>
 
+  <properties>
+    <!-- Other modules need the test jar. -->
+    <tests.unselected.property>skipTests</tests.unselected.property>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>

@@ -134,6 +134,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Makes Maven build kv.jar first. -->
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>program</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>

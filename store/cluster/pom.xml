@@ -13,6 +13,8 @@
   <properties>
     <!-- One JVM, so that the quick integration tests share one cluster. -->
     <node-tests.forks>1</node-tests.forks>
+    <!-- Other modules need the test jar. -->
+    <tests.unselected.property>skipTests</tests.unselected.property>
   </properties>
 
   <dependencies>

@@ -10,6 +10,11 @@
   <artifactId>server</artifactId>
   <name>Store: gRPC server</name>
 
+  <properties>
+    <!-- Other modules need the test jar. -->
+    <tests.unselected.property>skipTests</tests.unselected.property>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>

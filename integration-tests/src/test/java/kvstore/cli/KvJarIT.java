@@ -11,7 +11,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
-/** The all-in-one jar, which users also put on the class path of their own programs. */
+/** The all-in-one jar of {@code mvn package}, which users also put on the class path of their own programs. */
 class KvJarIT {
     /**
      * Classes that are not relocated: libraries whose native code is bound to class names, and the API's annotations.
@@ -37,7 +37,7 @@ class KvJarIT {
 
     @Test
     void programThatServesAStoreCarriesNothingOfTheCourse() throws IOException {
-        assertThat(classes()).noneMatch(name -> name.matches("kvstore/(course|bench|lab|site)/.+"));
+        assertThat(classes()).noneMatch(name -> name.matches("kvstore/(course|bench|lab|site|build)/.+"));
     }
 
     @Test
@@ -50,7 +50,7 @@ class KvJarIT {
 
     @Test
     void portsAreServedByThePinnedNetty() throws IOException {
-        String pinned = Files.readString(KvProcess.launcher().resolveSibling("pom.xml"))
+        String pinned = Files.readString(KvProcess.launcher().resolveSibling("versions.xml"))
                 .replaceFirst("(?s).*<netty.version>([^<]+)<.*", "$1");
 
         assertThat(text("META-INF/kvjar/io.netty.versions.properties")).contains(".version=" + pinned);

@@ -9,6 +9,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,10 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LauncherIT {
     private static final String FAKE_JAVA = """
             #!/bin/sh
-            for word in "$@"; do
-                case $word in *.IncrementalBuild) exit 1 ;; esac
-                case $previous in -jar) echo "runs $word" ;; esac
-                previous=$word
+            while [ $# -gt 0 ]; do
+                case $1 in
+                    */Build.java) run=$3 && shift 3 && "$@" && echo program >"$run/kv.jar"; exit ;;
+                    */ClassArchive.java) echo "$5" >>"$ARCHIVES"; touch "$3" "$3.$5"; exit ;;
+                    -jar) exec echo "runs $2" ;;
+                esac
+                shift
             done
             """;
 
@@ -33,8 +37,6 @@ class LauncherIT {
             #!/bin/sh
             [ "$2" != -v ] || exec echo "Apache Maven 3.10.0"
             echo built >>"$BUILDS"
-            mkdir -p cli/target && echo program | tee cli/target/kv-course.jar >cli/target/kv.jar
-            cp "$BUILDS" cli/target/build.properties
             """;
 
     @TempDir
@@ -48,6 +50,7 @@ class LauncherIT {
         java = program("jdk/bin/java", FAKE_JAVA);
         Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         program("bin/mvn", FAKE_MAVEN);
+        program("bin/nice", "#!/bin/sh\n"); // no background job may outlive a test
         builds = Files.createFile(directory.resolve("builds"));
     }
 
@@ -78,66 +81,23 @@ class LauncherIT {
     }
 
     @Test
-    void emptyJarOfAnInterruptedBuildIsBuiltAgain() throws Exception {
+    void failedBuildRunsNothingAndIsRepeatedUnlessProcessesAreToBeStopped() throws Exception {
         Path repository = repository("repository");
-        program("repository/cli/target/kv.jar", "program");
-        program("repository/cli/target/kv-course.jar", "");
-
         run(repository);
+        program("bin/mvn", FAKE_MAVEN + "exit 1");
+        date(source(repository), Duration.ofSeconds(2));
 
-        assertThat(repository.resolve("cli/target/run/kv-course.jar")).hasContent("program");
-    }
+        assertThat(run(repository).status()).isEqualTo(70);
+        assertThat(run(repository).out()).isEmpty();
+        assertThat(run(repository, "learn stop").out()).startsWith("runs");
 
-    @Test
-    void lockWithTheLaunchersOwnProcessIdIsStale() throws Exception {
-        Path repository = repository("repository");
-        program("repository/cli/target/run/lock", "");
-        Files.move(repository.resolve("kv"), repository.resolve("launcher"));
-        program("repository/kv", """
-                #!/bin/sh
-                echo $$ >"$REPOSITORY/cli/target/run/lock"
-                exec "$REPOSITORY/launcher"
-                """);
-
-        run(repository);
-
-        assertThat(builds).hasContent("built");
-    }
-
-    @Test
-    @LongTest
-    void lockThatStaysEmptyIsStale() throws Exception {
-        Path repository = repository("repository");
-        Path lock = program("repository/cli/target/run/lock", "");
-
-        run(repository);
-
-        assertThat(builds).hasContent("built");
-        assertThat(lock).doesNotExist();
-    }
-
-    /** The other launcher takes the lock during this one's first sleep, and releases it during the second. */
-    @Test
-    void launcherWaitsIfAnotherOneReplacesTheSameStaleLock() throws Exception {
-        Path repository = repository("repository");
-        program("repository/cli/target/run/lock", "no process");
-        long other = ProcessHandle.current().pid();
-        program("bin/sleep", """
-                #!/bin/sh
-                cd "$REPOSITORY/cli/target/run"
-                if [ ! -e taken ]; then echo %d | tee taken >lock; elif cmp -s taken lock; then rm lock; fi
-                """.formatted(other));
-
-        KvProcess.Ended ended = run(repository);
-
-        assertThat(ended.err()).contains("waiting for another build", "process " + other);
-        assertThat(builds).hasContent("built");
+        assertThat(builds).hasContent("built\nbuilt\nbuilt");
     }
 
     @Test
     void editDuringABuildIsBuiltByTheNextRun() throws Exception {
         Path repository = repository("repository");
-        program("bin/mvn", FAKE_MAVEN + "touch -t 209901010000 cli/src/main/Main.java cli/target/*.jar");
+        program("bin/mvn", FAKE_MAVEN + "touch -t 209901010000 \"$REPOSITORY/cli/src/main/Main.java\"");
 
         run(repository);
         run(repository);
@@ -224,64 +184,33 @@ class LauncherIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exit 1", "echo 'a warning of the JVM'; exit 1"})
-    void noServerIsContactedIfTheRecordingNodeDoesNotGetItsPort(String node) throws Exception {
-        assertThat(javaCallsWith(node)).contains("-Xshare:dump").doesNotContain("--connect");
-    }
-
-    @Test
-    void recordingNodeIsContactedOnceItListens() throws Exception {
-        assertThat(javaCallsWith("echo \"node n1 listens on $2\"; exec sleep 60"))
-                .contains("--connect");
-    }
-
-    @Test
-    void recordingNodeDoesNotNotifySystemd() throws Exception {
-        assertThat(javaCallsWith("echo \"socket: ${NOTIFY_SOCKET-unset}\" >>calls"))
-                .contains("socket: unset");
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"get a", "--data node get serve", "cluster status", "node --new --help"})
-    void firstCommandThatStartsNoServerRecordsNoNode(String command) throws Exception {
-        assertThat(javaCalls("exit 1", command)).contains("-Xshare:dump").doesNotContain("--address", "--connect");
+    void commandThatStartsNoServerDoesNotWaitForItsArchiveAndRequestsItOnce(String command) throws Exception {
+        Path repository = repository("repository");
+        program("bin/nice", "#!/bin/sh\nfor kind in \"$@\"; do :; done; echo \"background $kind\" >>\"$ARCHIVES\"\n");
+
+        assertThat(run(repository, command).out()).startsWith("runs");
+        run(repository, command);
+
+        Eventually.isTrue(() -> archives().toFile().length() > 0);
+        assertThat(archives()).hasContent("background command");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--data n1 node", "serve", "cluster --data c start 3"})
-    void firstServerExtendsTheArchiveOnce(String command) throws Exception {
-        String calls = javaCalls("exit 1", "get a", command, command, "get a");
-
-        assertThat(calls).containsOnlyOnce("--address");
-        assertThat(calls.lines())
-                .filteredOn(call -> call.contains("-Xshare:dump"))
-                .hasSize(2);
-    }
-
-    private String javaCallsWith(String node) throws Exception {
-        return javaCalls(node, "node");
-    }
-
-    /**
-     * Runs commands in a new repository, and returns the arguments of all JVMs that the launcher starts.
-     *
-     * @param node shell commands that stand in for the node whose classes are recorded; $2 is its address
-     */
-    private String javaCalls(String node, String... commands) throws Exception {
-        program("jdk/bin/java", """
-                #!/bin/sh
-                echo "$*" >>calls
-                while [ "$1" != --address ]; do
-                    case $1 in *.jsa.new) : >"${1#*=}" ;; esac
-                    [ $# -gt 1 ] || exit 0
-                    shift
-                done
-                """ + node);
+    void firstServerWaitsForItsArchive(String command) throws Exception {
         Path repository = repository("repository");
-        for (String command : commands) {
-            run(repository, command);
-        }
-        return Files.readString(directory.resolve("calls"));
+
+        run(repository, command);
+        assertThat(archives()).hasContent("server");
+
+        run(repository, command);
+        run(repository, "get a");
+        assertThat(archives()).hasContent("server");
+    }
+
+    private Path archives() {
+        return directory.resolve("archives");
     }
 
     @ParameterizedTest
@@ -358,7 +287,7 @@ class LauncherIT {
         return KvProcess.withoutLauncher(directory)
                 .variable("JAVA_HOME", "")
                 .variable("KVSTORE_RECORD", "")
-                .variable("NOTIFY_SOCKET", directory.resolve("notify").toString())
+                .variable("ARCHIVES", archives().toString())
                 .variable("BUILDS", builds.toString())
                 .variable("XDG_CACHE_HOME", directory.resolve("cache").toString())
                 .variable("REPOSITORY", repository.toString())

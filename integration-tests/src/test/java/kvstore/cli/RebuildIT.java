@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipFile;
+import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,13 +63,13 @@ class RebuildIT {
     }
 
     @Test
-    void changedMethodBodyIsRelocatedWithoutBuildingLaterModules() throws Exception {
+    void changedMethodBodyBuildsNoLaterModule() throws Exception {
         edit("body", "edited");
 
         run("./kv --version");
 
         assertThat(run(RUN_PROBE)).isEqualTo("constant edited");
-        assertThat(repository.resolve("cli/target/run/build.log")).content().doesNotContain("week3");
+        assertThat(repository.resolve("cli/target/run/build.log")).content().doesNotContain("kvstore:leveled");
     }
 
     @Test
@@ -94,10 +95,37 @@ class RebuildIT {
                 .containsOnlyOnce("because of changed dependency");
     }
 
+    @Test
+    void programHasThePatchedLibrariesAndNoBuildTool() {
+        assertThat(fullBuild.keySet())
+                .contains("kv-libraries.jar/io/grpc/netty/shaded/io/netty/handler/codec/http2/Http2FrameCodec.class")
+                .as("classes that only gRPC's own copy of Netty has, and the tools")
+                .noneMatch(name -> name.contains("shaded/io/netty/channel/epoll/") || name.contains("kvstore/build/"));
+    }
+
+    @Test
+    void nodeStartsAndServesAClient() throws Exception {
+        int port = FreePorts.firstOf(203);
+
+        assertThat(run("""
+                        trap './kv cluster stop' EXIT
+                        ./kv cluster start 1 --port %d && ./kv --connect 127.0.0.1:%<d put a 1 && ./kv --connect 127.0.0.1:%<d scan
+                        """.formatted(port).strip())).contains("a\t1");
+    }
+
+    @Test
+    void testingAWeekCompilesAndRunsOnlyItsOwnTests() throws Exception {
+        run("sh .mvn/run test -pl week2-lsm");
+
+        assertThat(repository.resolve("week2-lsm/target/surefire-reports")).isNotEmptyDirectory();
+        assertThat(repository.resolve("week1-wal/target/test-classes")).doesNotExist();
+        assertThat(repository.resolve("common/target/test-classes")).doesNotExist();
+    }
+
     /** Returns the CRC of every entry of the jars that the launcher runs. */
     private static Map<String, Long> checksums() throws IOException {
         Map<String, Long> checksums = new HashMap<>();
-        for (String name : List.of("kv.jar", "kv-course.jar")) {
+        for (String name : List.of("kv.jar", "kv-libraries.jar")) {
             try (ZipFile jar =
                     new ZipFile(repository.resolve("cli/target/run/" + name).toFile())) {
                 jar.stream().forEach(entry -> checksums.put(name + "/" + entry.getName(), entry.getCrc()));
@@ -117,9 +145,9 @@ class RebuildIT {
 
     private static String run(String line) throws Exception {
         KvProcess.Ended ended = KvProcess.withoutLauncher(repository.resolveSibling(""))
-                .variable("KVSTORE_RECORD", "")
+                .variable("KVSTORE_RECORD", "command") // no background job may outlive the test
                 .variable("MAVEN_BASEDIR", repository.toString())
-                .shell("cd \"$MAVEN_BASEDIR\" && " + line);
+                .shell("cd \"$MAVEN_BASEDIR\" || exit; " + line);
         assertThat(ended.status()).as(ended.out() + ended.err()).isZero();
         return ended.out();
     }

@@ -49,6 +49,7 @@ class TroubleshootingIT {
             "store/etcd",
             "kafka-streams",
             "cli",
+            "packages/program",
             "course",
             "course/crash-lab",
             "benchmarks");

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import kvstore.cli.launch.BuildRecord;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
@@ -22,10 +21,10 @@ class MacOsIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
 
-    /** POSIX tools, plus mktemp and readlink, which macOS also has. */
+    /** POSIX tools, which macOS has too. */
     private static final List<String> TOOLS = List.of(
-            "awk", "sh", "cat", "cksum", "cp", "dirname", "find", "grep", "head", "ln", "mkdir", "mktemp", "mv", "ps",
-            "rm", "sed", "sleep", "tail", "uname");
+            "sh", "cat", "cksum", "dirname", "find", "grep", "head", "ln", "mkdir", "mv", "nice", "nohup", "ps", "rm",
+            "touch", "uname");
 
     @TempDir
     private Path directory;
@@ -56,7 +55,8 @@ class MacOsIT {
         run(
                 "chmod +x bin/readlink; mkdir -p cli/target; touch pom.xml; cp \"$ROOT/kv\" .; cp \"$ROOT\"/cli/target/kv*.jar cli/target");
         run("options=cli/src/main/resources/kvstore/jvm; mkdir -p $options; cp \"$ROOT/$options\"/* $options");
-        BuildRecord.main(new String[] {directory.toString(), Long.toString(Long.MAX_VALUE)});
+        run("tools=packages/program/src/main/java/kvstore/build; mkdir -p $tools; cp -R \"$ROOT/$tools/launch\" $tools;"
+                + " \"$JAVA_HOME/bin/java\" $tools/launch/BuildRecord.java \"$PWD\" " + Long.MAX_VALUE);
         int port = FreePorts.firstOf(203);
 
         String said = run("""

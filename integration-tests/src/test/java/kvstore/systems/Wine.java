@@ -22,7 +22,8 @@ final class Wine {
     private static final Path JDK =
             Path.of(System.getProperty("user.home"), ".cache/kvstore/windows-jdk-25/Library/lib/jvm");
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final List<String> MODULES = List.of("common", "store/wal", "store/lsm", "store/leveled");
+    private static final List<String> MODULES =
+            List.of("common", "store/wal", "store/lsm", "store/leveled", "packages/program");
 
     private final Path prefix;
 
@@ -52,6 +53,7 @@ final class Wine {
                 "cli/src/main/resources/kvstore/jvm/node.options",
                 "cli/src/main/resources/kvstore/jvm/windows.options",
                 "pom.xml",
+                "versions.xml",
                 "cli/target/kv.jar",
                 "cli/target/kv-course.jar")) {
             copy(ROOT.resolve(name));
@@ -69,6 +71,11 @@ final class Wine {
                         copy(libraries), classPath(Files.readString(libraries).strip()));
             }
         }
+        // What the stub of Maven leaves for the launcher to merge.
+        Files.writeString(
+                Files.createDirectories(repository().resolve("packages/program/target"))
+                        .resolve("program.classpath"),
+                windows(ROOT.resolve("cli/target/kv.jar")) + ";" + windows(ROOT.resolve("cli/target/kv-course.jar")));
         Files.createDirectories(drive().resolve("temp"));
         Files.writeString(
                 drive().resolve("temp/mvn.cmd"),

@@ -11,13 +11,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the inputs of the program's build: the POM, {@code src/main} and {@code src/support} of each module. */
+/** Tells {@code kv.cmd} whether to build. The inputs are the POM, {@code src/main} and {@code src/support} of each module. */
 public final class Sources {
     private static final Pattern NOT_IN_THE_PROGRAM =
             Pattern.compile("integration-tests(/.*)?|benchmarks/.*|client|embedded|kafka-streams");
@@ -27,38 +25,29 @@ public final class Sources {
 
     private Sources() {}
 
-    /** Returns whether an input or its directory is newer than the build. */
-    public static boolean haveChanged(Path repository, FileTime built) throws IOException {
-        return !modifiedSince(repository, built.toInstant()).isEmpty();
-    }
-
     /**
-     * Includes directories, whose times reveal deletions. Future timestamps are ignored, or every run would rebuild.
+     * Returns whether an input is newer than the build. Directories count too, because their times reveal deletions.
+     * Future timestamps are ignored, or every run would rebuild.
      */
-    static List<String> modifiedSince(Path repository, Instant start) throws IOException {
-        Map<String, BasicFileAttributes> files = scan(repository);
+    public static boolean haveChanged(Path repository, FileTime built) throws IOException {
         Instant now = Instant.now();
-        files.values().removeIf(file -> {
-            Instant modified = file.lastModifiedTime().toInstant();
-            return !modified.isAfter(start) || modified.isAfter(now);
-        });
-        return List.copyOf(files.keySet());
+        return modificationTimes(repository).stream()
+                .anyMatch(time -> time.compareTo(built) > 0 && !time.toInstant().isAfter(now));
     }
 
-    /** Returns the inputs and their directories by relative path. The path of a directory ends in a slash. */
-    static Map<String, BasicFileAttributes> scan(Path repository) throws IOException {
-        Map<String, BasicFileAttributes> found = new HashMap<>();
+    private static List<FileTime> modificationTimes(Path repository) throws IOException {
+        List<FileTime> found = new ArrayList<>();
         SimpleFileVisitor<Path> collector = new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                found.put(name(repository, directory) + "/", attributes);
+                found.add(attributes.lastModifiedTime());
                 return FileVisitResult.CONTINUE;
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 if (!NOT_AN_INPUT.matcher(String.valueOf(file.getFileName())).matches()) {
-                    found.put(name(repository, file), attributes);
+                    found.add(attributes.lastModifiedTime());
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -72,6 +61,7 @@ public final class Sources {
             }
         };
         Files.walkFileTree(repository.resolve("pom.xml"), collector);
+        Files.walkFileTree(repository.resolve("versions.xml"), collector);
         for (String module : modules(repository)) {
             Files.walkFileTree(repository.resolve(module + "/pom.xml"), collector);
             Files.walkFileTree(repository.resolve(module + "/src/main"), collector);
@@ -81,8 +71,9 @@ public final class Sources {
     }
 
     /** Returns the relative paths of the program's modules. */
-    static List<String> modules(Path repository) throws IOException {
+    private static List<String> modules(Path repository) throws IOException {
         List<Path> modules = new ArrayList<>(modulesIn(repository.resolve("store")));
+        modules.addAll(modulesIn(repository.resolve("packages")));
         for (Path module : modulesIn(repository)) {
             modules.add(module);
             modules.addAll(modulesIn(module));
@@ -90,7 +81,6 @@ public final class Sources {
         return modules.stream()
                 .map(module -> name(repository, module))
                 .filter(module -> !NOT_IN_THE_PROGRAM.matcher(module).matches())
-                .sorted()
                 .toList();
     }
 

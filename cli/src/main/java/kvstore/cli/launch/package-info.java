@@ -1,5 +1,5 @@
 /**
- * Launcher support: the incremental build, and the work that {@code kv.cmd} cannot do in Windows batch syntax.
+ * Launcher support: how the program was started, and the work that {@code kv.cmd} cannot do in Windows batch syntax.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

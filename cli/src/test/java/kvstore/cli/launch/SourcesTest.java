@@ -19,6 +19,8 @@ class SourcesTest {
     @CsvSource({
         "cli/src/main/Main.java, 1, true",
         "pom.xml, 1, true",
+        "versions.xml, 1, true",
+        "packages/patches/src/main/Patch.java, 1, true",
         "course/site/src/main/Site.java, 1, true",
         "benchmarks/peers/src/main/Peer.java, 1, false",
         "cli/src/main/Main.java, -1, false",

@@ -36,7 +36,8 @@ final class ExportProject {
      */
     static String pom(Path root, String code, Class<?> main, Set<String> blocked) throws IOException {
         Map<String, String> values = new HashMap<>();
-        String parent = Files.readString(root.resolve("pom.xml")).replaceAll("(?s)<!--.*?-->", "");
+        String parent = (Files.readString(root.resolve("pom.xml")) + Files.readString(root.resolve("versions.xml")))
+                .replaceAll("(?s)<!--.*?-->", "");
         for (String version :
                 List.of("<([\\w-]+\\.version)>([^<]+)", "<artifactId>([\\w-]+)</artifactId>\\s*<version>([^<]+)")) {
             Pattern.compile(version)

@@ -1,4 +1,4 @@
-package kvstore.cli.notices;
+package kvstore.build.notices;
 
 import java.util.List;
 import java.util.Optional;

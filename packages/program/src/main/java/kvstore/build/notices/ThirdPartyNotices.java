@@ -1,4 +1,4 @@
-package kvstore.cli.notices;
+package kvstore.build.notices;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.cli.notices.Catalog.Project;
+import kvstore.build.notices.Catalog.Project;
 
 /**
  * Writes {@code THIRD-PARTY-NOTICES.txt} and {@code libraries.txt}. The output depends only on the libraries and the

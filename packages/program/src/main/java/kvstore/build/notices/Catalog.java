@@ -1,4 +1,4 @@
-package kvstore.cli.notices;
+package kvstore.build.notices;
 
 import com.google.gson.Gson;
 import java.io.IOException;
@@ -49,6 +49,6 @@ record Catalog(List<Project> projects, Map<String, List<String>> shaded) {
 
     /** Returns an exception that fails the build and names the file to edit. */
     static IllegalStateException incomplete(String problem) {
-        return new IllegalStateException("store/admin/src/main/shade/licenses/" + FILE + ": " + problem);
+        return new IllegalStateException("packages/program/src/main/shade/licenses/" + FILE + ": " + problem);
     }
 }

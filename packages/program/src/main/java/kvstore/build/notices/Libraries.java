@@ -1,4 +1,4 @@
-package kvstore.cli.notices;
+package kvstore.build.notices;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
