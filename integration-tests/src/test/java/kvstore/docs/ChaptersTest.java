@@ -26,11 +26,19 @@ class ChaptersTest {
     private static final Pattern PROMISE = Pattern.compile("\\bP[0-9]{1,2}(?:\\.[0-9]+)?\\b");
     private static final Pattern STATED_PROMISE =
             Pattern.compile("(?:\\*\\*|^## )(P[0-9]{1,2}(?:\\.[0-9]+)?) ", Pattern.MULTILINE);
-    private static final Pattern SOURCE = Pattern.compile("`([A-Z][A-Za-z0-9]*\\.java)`");
+    private static final Pattern SOURCE = Pattern.compile("`(?:[a-z]+/)*([A-Z][A-Za-z0-9]*\\.java)`");
     private static final Pattern BYTES = Pattern.compile("\\b[0-9a-f]{2}(?: [0-9a-f]{2}){3,}\\b");
 
     static List<Chapter> chapters() throws IOException {
         return Chapter.all();
+    }
+
+    static List<Chapter> mainPath() throws IOException {
+        return chapters().stream().filter(chapter -> !chapter.isDeeper()).toList();
+    }
+
+    static List<List<Chapter>> mainWeeks() throws IOException {
+        return weeks().stream().filter(week -> !week.getFirst().isDeeper()).toList();
     }
 
     static List<List<Chapter>> weeks() throws IOException {
@@ -78,11 +86,41 @@ class ChaptersTest {
                 .collect(Collectors.toSet());
         Map<String, List<Path>> sources = Documentation.sources();
         for (String named : found(SOURCE, chapter.spokenLines())) {
-            String file = named.replace("`", "");
+            String file = named.replaceAll(".*/|`", "");
             assertThat(written.contains(file) || sources.containsKey(file))
                     .as("%s, which %s names, is a source or a block of the chapter", file, chapter)
                     .isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("mainPath")
+    void chapterLinksTheFilesThatItDiscusses(Chapter chapter) throws IOException {
+        Set<String> linked = chapter.spokenLines().stream()
+                .flatMap(line -> Links.in(line).stream())
+                .map(link -> link.to().replaceAll(".*/|#.*", ""))
+                .filter(file -> file.endsWith(".java"))
+                .collect(Collectors.toSet());
+        Set<String> named = chapter.spokenLines().stream()
+                .flatMap(line -> SOURCE.matcher(line).results())
+                .map(source -> source.group(1))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        chapter.page().blocks().forEach(block -> named.remove(block.marker().replaceFirst("^file: ", "")));
+
+        assertThat(linked).as("sources that %s links to", chapter).isNotEmpty().containsAll(named);
+    }
+
+    @ParameterizedTest
+    @MethodSource("mainWeeks")
+    void weekIsNumberedWithoutGapsAndLinksItsModuleAndAtMostOnceItsDeeperTrack(List<Chapter> week) throws IOException {
+        String overview = Files.readString(week.getFirst().page().file().resolveSibling("README.md"));
+
+        assertThat(week.getFirst().number()).isBetween(0, 1);
+        assertThat(week.getLast().number() - week.getFirst().number()).isEqualTo(week.size() - 1);
+        assertThat(overview).containsPattern("\\(\\.\\./\\.\\./week[0-9]+-[a-z]+/README\\.md\\)");
+        assertThat(Links.in(overview))
+                .filteredOn(link -> link.to().contains("/deeper/"))
+                .hasSizeLessThan(2);
     }
 
     @ParameterizedTest
