@@ -2,9 +2,16 @@ package kvstore;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Iterates over entries in key order. It starts before the first entry:
@@ -44,6 +51,35 @@ public interface Cursor extends Closeable {
      */
     default Optional<Instant> expiry() {
         return timeToLive().map(left -> Instant.now().plus(left));
+    }
+
+    /**
+     * Returns a lazy, sequential stream of the remaining keys and values. Closing the stream closes this cursor, so use
+     * it in a {@code try}-with-resources statement. An {@link IOException} is thrown as {@link UncheckedIOException}.
+     */
+    default Stream<Map.Entry<byte[], byte[]>> stream() {
+        var entries =
+                new Spliterators.AbstractSpliterator<Map.Entry<byte[], byte[]>>(Long.MAX_VALUE, Spliterator.ORDERED) {
+                    @Override
+                    public boolean tryAdvance(Consumer<? super Map.Entry<byte[], byte[]>> action) {
+                        try {
+                            boolean found = next();
+                            if (found) {
+                                action.accept(Map.entry(key(), value()));
+                            }
+                            return found;
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e.getMessage(), e);
+                        }
+                    }
+                };
+        return StreamSupport.stream(entries, false).onClose(() -> {
+            try {
+                close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+        });
     }
 
     @Override

@@ -87,6 +87,16 @@ public final class KeyRange {
         return single ? from() : null;
     }
 
+    /** Returns the keys of this range that are greater than a key, such as the last one of the previous page. */
+    public KeyRange after(byte[] key) {
+        return intersection(new KeyRange(only(key).to, null));
+    }
+
+    /** Returns the keys of this range that are less than a key, for the next page of a descending scan. */
+    public KeyRange before(byte[] key) {
+        return intersection(of(null, key));
+    }
+
     /** Returns the keys that are in both ranges. */
     public KeyRange intersection(KeyRange other) {
         KeyRange both = new KeyRange(startsBefore(other) ? other.from : from, endsBefore(other) ? to : other.to);

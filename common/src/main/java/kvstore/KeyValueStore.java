@@ -5,12 +5,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import kvstore.explain.Action;
 import kvstore.explain.Outcome;
 import kvstore.explain.Trace;
-import kvstore.internal.BufferedTransaction;
 import kvstore.internal.RangeDeletes;
+import kvstore.internal.Retries;
 import kvstore.internal.Transactions;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,17 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> All methods are thread-safe. Interrupting a caller does not affect other threads.
  */
 public interface KeyValueStore extends Reader, Closeable {
+    /**
+     * {@inheritDoc} An embedded store reads all keys from one snapshot. On a remote store, each key is read at its own
+     * instant; use a snapshot or a transaction for a consistent view.
+     */
+    @Override
+    default List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        try (Snapshot snapshot = snapshot()) {
+            return snapshot.getAll(keys);
+        }
+    }
+
     /** Sets the value of a key. Both arrays may be reused once the call returns. */
     void put(byte[] key, byte[] value) throws IOException;
 
@@ -79,22 +91,36 @@ public interface KeyValueStore extends Reader, Closeable {
     }
 
     /**
-     * Runs the body in a transaction, commits it, and returns the body's result. After a conflict, runs the body again
-     * following a random backoff. Any other exception is propagated without a retry, so a transaction never commits
-     * twice. If the body throws, nothing is written.
+     * Runs the body in a transaction, commits it, and returns the body's result. After a conflict, runs the body again;
+     * this process's transactions that update the same key then take turns. Any other exception is propagated without a
+     * retry, so a transaction never commits twice. If the body throws, nothing is written.
      *
-     * @param timeout the limit for all attempts together
+     * @param timeout the limit for all attempts together, including the waits between them
      * @throws TransactionTimeoutException if no attempt reached its commit in time; nothing was written
      */
     default <T extends @Nullable Object> T transact(Duration timeout, StoreTransaction.Body<T> body)
             throws IOException {
         Objects.requireNonNull(body, "body");
-        return Transactions.retry(timeout, remaining -> {
-            try (StoreTransaction transaction = beginTransaction(remaining)) {
-                T result = BufferedTransaction.runBody(body, transaction);
+        return Retries.run(timeout, retries -> {
+            try (StoreTransaction transaction = beginTransaction(retries.remaining())) {
+                T result = retries.runBody(body, transaction);
                 transaction.commit();
                 return result;
             }
+        });
+    }
+
+    /** Like {@link #transact(StoreTransaction.Body)}, for a body without a result. */
+    default void runInTransaction(StoreTransaction.VoidBody body) throws IOException {
+        runInTransaction(StoreTransaction.DEFAULT_TIMEOUT, body);
+    }
+
+    /** Like {@link #transact(Duration, StoreTransaction.Body)}, for a body without a result. */
+    default void runInTransaction(Duration timeout, StoreTransaction.VoidBody body) throws IOException {
+        Objects.requireNonNull(body, "body");
+        transact(timeout, transaction -> {
+            body.run(transaction);
+            return body;
         });
     }
 

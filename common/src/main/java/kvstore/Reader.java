@@ -1,6 +1,8 @@
 package kvstore;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import kvstore.explain.Action;
 import kvstore.explain.Outcome;
 import kvstore.explain.Trace;
@@ -14,6 +16,18 @@ public interface Reader {
      * @return a new array, which the caller may change
      */
     byte @Nullable [] get(byte[] key) throws IOException;
+
+    /**
+     * Returns the values of several keys in the same order, with {@code null} for each missing key: a multi-get. On a
+     * remote store, it takes one round trip for each shard.
+     */
+    default List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        List<byte @Nullable []> values = new ArrayList<>(keys.size());
+        for (byte[] key : keys) {
+            values.add(get(key));
+        }
+        return values;
+    }
 
     /**
      * Returns the value of a key together with its remaining TTL, or {@code null} if the key is absent. {@link

@@ -37,7 +37,14 @@ public interface StoreTransaction extends Reader, Closeable {
         T run(StoreTransaction transaction) throws IOException;
     }
 
-    /** Sets the value of a key. Both arrays may be reused once the call returns. */
+    /** A {@link Body} without a result. */
+    @FunctionalInterface
+    interface VoidBody {
+        /** Reads and writes through the transaction, without committing or closing it. */
+        void run(StoreTransaction transaction) throws IOException;
+    }
+
+    /** Sets the value of a key, and removes its TTL. Both arrays may be reused once the call returns. */
     void put(byte[] key, byte[] value) throws IOException;
 
     /**
@@ -46,6 +53,16 @@ public interface StoreTransaction extends Reader, Closeable {
      * @param timeToLive at least a millisecond
      */
     void put(byte[] key, byte[] value, Duration timeToLive) throws IOException;
+
+    /** Sets the value of a key, and keeps its TTL, if it has one. May count as a read of the key. */
+    default void putKeepingTtl(byte[] key, byte[] value) throws IOException {
+        Entry entry = find(key);
+        if (entry == null || entry.timeToLive().isEmpty()) {
+            put(key, value);
+        } else {
+            put(key, value, entry.timeToLive().get());
+        }
+    }
 
     /** Deletes a key. A missing key is not an error. */
     void delete(byte[] key) throws IOException;
@@ -63,7 +80,7 @@ public interface StoreTransaction extends Reader, Closeable {
      * Applies the writes atomically, with the store's durability. Ends the transaction, whether or not it succeeds.
      *
      * @throws ConflictException if data that the transaction read have changed; nothing was written
-     * @throws TransactionTimeoutException if the timeout had elapsed before the call; nothing was written
+     * @throws TransactionTimeoutException if the timeout elapsed before the store began to write; nothing was written
      * @throws IOException after any other failure; as for a failed write, the outcome may be unknown
      */
     void commit() throws IOException;

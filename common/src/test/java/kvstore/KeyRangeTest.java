@@ -10,6 +10,17 @@ import org.junit.jupiter.api.Test;
 
 class KeyRangeTest {
     @Test
+    void afterAndBeforeExcludeTheKeyAndStayInTheRange() {
+        KeyRange range = KeyRange.of(new byte[] {2}, new byte[] {6});
+
+        assertThat(range.after(new byte[] {4})).isEqualTo(KeyRange.of(new byte[] {4, 0}, new byte[] {6}));
+        assertThat(range.before(new byte[] {4})).isEqualTo(KeyRange.of(new byte[] {2}, new byte[] {4}));
+        assertThat(range.after(new byte[0])).isEqualTo(range);
+        assertThat(range.after(new byte[] {6}).isEmpty()).isTrue();
+        assertThat(range.before(new byte[] {2}).isEmpty()).isTrue();
+    }
+
+    @Test
     void lowerBoundIsInclusiveAndUpperBoundIsExclusive() {
         KeyRange range = KeyRange.of(bytes(2), bytes(4));
 

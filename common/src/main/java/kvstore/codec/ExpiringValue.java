@@ -27,6 +27,9 @@ public final class ExpiringValue {
     /** The deadline of an entry that never expires. */
     public static final long NEVER = Long.MAX_VALUE;
 
+    /** In a batch that a client sends to a server: the entry keeps the deadline that it has there. Never stored. */
+    public static final long KEEP = NEVER - 1;
+
     /** The maximum TTL: effectively forever, yet small enough that a deadline does not overflow. */
     public static final long MAX_MILLIS = 1L << 61;
 

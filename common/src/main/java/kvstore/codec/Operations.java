@@ -88,6 +88,7 @@ public final class Operations {
     private boolean counted;
 
     private OptionalLong assumedLag = OptionalLong.empty();
+    private @Nullable Deadline commitDeadline;
 
     public void put(byte[] key, byte[] value) {
         add(Kind.PUT, key, value);
@@ -183,6 +184,15 @@ public final class Operations {
 
     public OptionalLong assumedLag() {
         return assumedLag;
+    }
+
+    /** Sets the time at which a transaction stops waiting to commit these operations; {@code null} for never. */
+    public void commitBy(@Nullable Deadline deadline) {
+        commitDeadline = deadline;
+    }
+
+    public @Nullable Deadline commitDeadline() {
+        return commitDeadline;
     }
 
     /** Adds to all absolute deadlines, and returns the argument for {@link #restore}. */

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import kvstore.ConflictException;
 import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
@@ -17,6 +19,8 @@ import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.TransactionTimeoutException;
+import kvstore.codec.Deadline;
+import kvstore.codec.ExpiringValue;
 import kvstore.internal.WriteBuffer.Write;
 import kvstore.io.Closing;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * The transaction of every kind of store. Reads a snapshot, buffers the writes, and records the ranges that were read.
  * The store validates those ranges and applies the writes in {@link KeyValueStore#writeIf}.
  */
-public final class BufferedTransaction implements StoreTransaction {
+final class BufferedTransaction implements StoreTransaction {
     private final KeyValueStore store;
     private final Snapshot snapshot;
-    private final Duration timeout;
-    private final long startNanos = System.nanoTime();
+    private final Transactions.SnapshotSource source;
+    private final Deadline deadline;
     private final Thread owner = Thread.currentThread();
     private final WriteBuffer writes = new WriteBuffer();
     private final View checked = new View(true);
@@ -40,10 +44,16 @@ public final class BufferedTransaction implements StoreTransaction {
     /** Volatile so that another thread can close a transaction that has ended. */
     private volatile boolean ended;
 
-    BufferedTransaction(KeyValueStore store, Snapshot snapshot, Duration timeout) {
+    BufferedTransaction(KeyValueStore store, Transactions.SnapshotSource source, Duration timeout) throws IOException {
         this.store = store;
-        this.snapshot = snapshot;
-        this.timeout = timeout;
+        this.source = source;
+        this.deadline = Deadline.after(timeout);
+        this.snapshot = source.snapshot();
+    }
+
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        return checked.getAll(keys);
     }
 
     @Override
@@ -85,6 +95,25 @@ public final class BufferedTransaction implements StoreTransaction {
     }
 
     @Override
+    public void putKeepingTtl(byte[] key, byte[] value) throws IOException {
+        Write own = checked.buffered(key);
+        if (own != null && own.timeToLive != null) {
+            writes.put(key, value, own.timeToLive);
+        } else if (own != null && !own.keepsTtl) {
+            writes.put(key, value);
+        } else if (source.keepsTtls()) {
+            writes.putKeepingTtl(key, value, ExpiringValue.KEEP);
+        } else {
+            Optional<Instant> expiry = Optional.ofNullable(find(key)).flatMap(Entry::expiry);
+            if (expiry.isPresent()) {
+                writes.putKeepingTtl(key, value, expiry.get().toEpochMilli());
+            } else {
+                writes.put(key, value);
+            }
+        }
+    }
+
+    @Override
     public void delete(byte[] key) throws IOException {
         checkActive();
         writes.delete(key);
@@ -105,6 +134,7 @@ public final class BufferedTransaction implements StoreTransaction {
         try (BufferedTransaction ending = this) {
             ending.checkActive();
             openCursors.forEach(TransactionCursor::recordSeen);
+            WriteBatchInternal.operations(writes.batch()).commitBy(deadline);
             store.writeIf(new ReadSet(snapshot, reads.merged()), writes.batch());
         }
     }
@@ -140,28 +170,63 @@ public final class BufferedTransaction implements StoreTransaction {
     }
 
     /** Runs the body of {@link KeyValueStore#transact}. If the body could commit, an exception would not roll back. */
-    public static <T extends @Nullable Object> T runBody(Body<T> body, StoreTransaction transaction)
-            throws IOException {
-        if (!(transaction instanceof BufferedTransaction buffered)) {
-            return body.run(transaction);
-        }
-        buffered.inBody = true;
+    <T extends @Nullable Object> T runBody(Body<T> body) throws IOException {
+        inBody = true;
         try {
-            return body.run(transaction);
+            return body.run(this);
         } finally {
-            buffered.inBody = false;
+            inBody = false;
         }
     }
 
-    /** Returns the expiry time that a buffered write would have if it were committed now. */
-    Optional<Instant> expiry(Write write) {
-        return Optional.ofNullable(write.timeToLive).map(left -> store.time().plus(left));
+    /** Returns the retry queue for a conflict, or {@code null} if this transaction does not write what it read there. */
+    RetryQueue.@Nullable Key queueFor(KeyRange changed) {
+        for (ReadSet.Read read : reads.merged()) {
+            if (!read.range().intersection(changed).isEmpty() && writes.changes(read.range())) {
+                return queueOf(read);
+            }
+        }
+        return null;
+    }
+
+    /** Throws if committing would abort a transaction that has {@linkplain RetryQueue.Turn#reserve reserved} a key. */
+    void checkNotReserved() throws ConflictException {
+        for (ReadSet.Read read : reads.merged()) {
+            if (RetryQueue.isReserved(queueOf(read)) && writes.changes(read.range())) {
+                throw new ConflictException(read.range());
+            }
+        }
+    }
+
+    /** Uses only the start of the range, because the end of a scan varies with the data. */
+    private RetryQueue.Key queueOf(ReadSet.Read read) {
+        return new RetryQueue.Key(source.identity(store), KeyRange.only(KeyRanges.start(read.range())));
+    }
+
+    /**
+     * Returns the entry of a buffered put, with the expiry that it would have if it were committed now.
+     *
+     * @param reads receives the read of a kept TTL; {@code null} if that is not validated
+     */
+    Entry entryOf(Write put, @Nullable TransactionReads reads) throws IOException {
+        byte[] value = Objects.requireNonNull(put.value).clone();
+        if (put.keepsTtl) {
+            Entry stored = snapshot.find(put.key);
+            if (reads != null) {
+                reads.addKey(put.key, stored != null);
+            }
+            if (stored != null) {
+                return new Entry(value, stored.expiry(), stored.timeToLive());
+            }
+        }
+        Optional<Duration> timeToLive = Optional.ofNullable(put.timeToLive);
+        return new Entry(value, timeToLive.map(left -> store.time().plus(left)), timeToLive);
     }
 
     void checkActive() throws TransactionTimeoutException {
         checkOpen();
-        if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
-            throw new TransactionTimeoutException(timeout);
+        if (deadline.remainingNanos() <= 0) {
+            throw new TransactionTimeoutException(deadline.timeout());
         }
     }
 
@@ -170,8 +235,8 @@ public final class BufferedTransaction implements StoreTransaction {
             throw new IllegalStateException("the transaction has been committed or closed; begin a new one");
         }
         if (Thread.currentThread() != owner) {
-            throw new IllegalStateException("a transaction must be used by the thread that began it: owner="
-                    + owner.getName() + ", caller=" + Thread.currentThread().getName());
+            throw new IllegalStateException("a transaction must be used by the thread that began it: owner=" + owner
+                    + ", caller=" + Thread.currentThread());
         }
     }
 
@@ -198,13 +263,33 @@ public final class BufferedTransaction implements StoreTransaction {
         public @Nullable Entry find(byte[] key) throws IOException {
             Write own = buffered(key);
             if (own != null) {
-                return own.value == null
-                        ? null
-                        : new Entry(own.value.clone(), expiry(own), Optional.ofNullable(own.timeToLive));
+                return own.value == null ? null : entryOf(own, validated ? reads : null);
             }
             Entry entry = snapshot.find(key);
             recordRead(key, entry != null);
             return entry;
+        }
+
+        @Override
+        public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+            checkActive();
+            List<byte[]> unwritten = new ArrayList<>(keys.size());
+            for (byte[] key : keys) {
+                if (buffered(key) == null) {
+                    unwritten.add(key);
+                }
+            }
+            Iterator<byte @Nullable []> stored = snapshot.getAll(unwritten).iterator();
+            List<byte @Nullable []> values = new ArrayList<>(keys.size());
+            for (byte[] key : keys) {
+                if (writes.get(key) == null) {
+                    values.add(stored.next());
+                    recordRead(key, values.getLast() != null);
+                } else {
+                    values.add(get(key));
+                }
+            }
+            return values;
         }
 
         private @Nullable Write buffered(byte[] key) throws IOException {

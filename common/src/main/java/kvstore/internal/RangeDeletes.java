@@ -60,7 +60,7 @@ public final class RangeDeletes {
     /** Writes a batch that has range deletions atomically, retrying if one of the ranges changes concurrently. */
     public static void write(KeyValueStore store, Transactions.SnapshotSource source, WriteBatch batch)
             throws IOException {
-        Transactions.retry(StoreTransaction.DEFAULT_TIMEOUT, remaining -> {
+        Retries.run(StoreTransaction.DEFAULT_TIMEOUT, _ -> {
             try (Snapshot snapshot = source.snapshot()) {
                 writeIf(store, new ReadSet(snapshot, List.of()), batch);
                 return batch;
@@ -76,6 +76,8 @@ public final class RangeDeletes {
         NavigableSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
         ReadSet allReads = withDeletedRanges(reads, batch, keys);
         WriteBatch expanded = new WriteBatch();
+        WriteBatchInternal.operations(expanded)
+                .commitBy(WriteBatchInternal.operations(batch).commitDeadline());
         OperationCursor operation = new OperationCursor().reset(WriteBatchInternal.operations(batch));
         while (operation.next()) {
             switch (operation.kind()) {

@@ -1,6 +1,7 @@
 package kvstore.internal;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import kvstore.Cursor;
+import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.internal.WriteBuffer.Write;
@@ -181,13 +183,21 @@ final class TransactionCursor implements Cursor {
     @Override
     public Optional<Duration> timeToLive() {
         checkOnEntry();
-        return current == null ? storedEntry().timeToLive() : Optional.ofNullable(current.timeToLive);
+        return current == null ? storedEntry().timeToLive() : entryOf(current).timeToLive();
     }
 
     @Override
     public Optional<Instant> expiry() {
         checkOnEntry();
-        return current == null ? storedEntry().expiry() : transaction.expiry(current);
+        return current == null ? storedEntry().expiry() : entryOf(current).expiry();
+    }
+
+    private Entry entryOf(Write put) {
+        try {
+            return transaction.entryOf(put, reads);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
     }
 
     private Cursor storedEntry() {

@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.WriteBatch;
+import kvstore.codec.ExpiringValue;
+import kvstore.codec.Operations;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class WriteBuffer {
     /** A put, or a delete if it has no value. */
     static final class Write {
-        static final Write DELETED = new Write(new byte[0], null, null, 0, null);
+        static final Write DELETED = new Write(new byte[0], null, null, false, 0, null);
 
         final byte[] key;
         final byte @Nullable [] value;
         final @Nullable Duration timeToLive;
+
+        /** Whether the entry expires when the snapshot's entry does. */
+        final boolean keepsTtl;
+
         private final int sequence;
         private final @Nullable Write older;
 
@@ -30,11 +36,13 @@ final class WriteBuffer {
                 byte[] key,
                 byte @Nullable [] value,
                 @Nullable Duration timeToLive,
+                boolean keepsTtl,
                 int sequence,
                 @Nullable Write older) {
             this.key = key;
             this.value = value;
             this.timeToLive = timeToLive;
+            this.keepsTtl = keepsTtl;
             this.sequence = sequence;
             this.older = older;
         }
@@ -52,6 +60,15 @@ final class WriteBuffer {
     void put(byte[] key, byte[] value, Duration timeToLive) {
         batch.put(key, value, timeToLive);
         index(key.clone(), value.clone(), Duration.ofMillis(Limits.timeToLiveMillis(timeToLive)));
+    }
+
+    /** @param deadlineMillis that of the snapshot's entry, or {@link ExpiringValue#KEEP} */
+    void putKeepingTtl(byte[] key, byte[] value, long deadlineMillis) {
+        Limits.checkExpiringValue(value);
+        Operations operations = WriteBatchInternal.operations(batch);
+        WriteBatchInternal.checkRoom(operations, (long) key.length + value.length + ExpiringValue.HEADER_BYTES);
+        operations.putExpiring(key, value, deadlineMillis);
+        newest.compute(key.clone(), (copy, older) -> new Write(copy, value.clone(), null, true, sequence(), older));
     }
 
     void delete(byte[] key) {
@@ -72,7 +89,7 @@ final class WriteBuffer {
     }
 
     private void index(byte[] key, byte @Nullable [] value, @Nullable Duration timeToLive) {
-        newest.compute(key, (same, older) -> new Write(key, value, timeToLive, sequence(), older));
+        newest.compute(key, (same, older) -> new Write(key, value, timeToLive, false, sequence(), older));
     }
 
     WriteBatch batch() {
@@ -89,6 +106,11 @@ final class WriteBuffer {
     Write get(byte[] key) {
         Write write = newest.get(key);
         return write == null && deletedRanges.contains(key) ? Write.DELETED : write;
+    }
+
+    /** Returns whether a key of the range is put or deleted. */
+    boolean changes(KeyRange range) {
+        return next(range, false, null, sequence()) != null || deletedRanges.overlaps(range);
     }
 
     /** Returns the parts of a range that no range deletion covers, in ascending order. */

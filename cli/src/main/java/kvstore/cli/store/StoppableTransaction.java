@@ -60,6 +60,11 @@ final class StoppableTransaction implements StoreTransaction {
     }
 
     @Override
+    public void putKeepingTtl(byte[] key, byte[] value) throws IOException {
+        unlessStopped().putKeepingTtl(key, value);
+    }
+
+    @Override
     public void delete(byte[] key) throws IOException {
         unlessStopped().delete(key);
     }

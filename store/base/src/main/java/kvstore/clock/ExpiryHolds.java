@@ -1,7 +1,7 @@
 package kvstore.clock;
 
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Upper bounds on the time at which reads evaluate TTLs. A commit that depends on an entry with a TTL holds the time at
@@ -13,8 +13,8 @@ import java.util.Queue;
 final class ExpiryHolds {
     private final StoreClock clock;
 
-    /** Guarded by this. */
-    private final Queue<Long> holds = new PriorityQueue<>();
+    /** The number of holds at each time. Guarded by this. */
+    private final NavigableMap<Long, Integer> holds = new TreeMap<>();
 
     /** A read at or before this time needs no lock. */
     private volatile long limit = Long.MAX_VALUE;
@@ -41,7 +41,7 @@ final class ExpiryHolds {
         limit = Long.MIN_VALUE;
         try {
             long held = Math.max(deadlineMillis, Math.min(clock.now(), before));
-            holds.add(held);
+            holds.merge(held, 1, Integer::sum);
             return () -> release(held);
         } finally {
             updateLimit();
@@ -49,11 +49,11 @@ final class ExpiryHolds {
     }
 
     private synchronized void release(long held) {
-        holds.remove(held);
+        holds.computeIfPresent(held, (_, count) -> count == 1 ? null : count - 1);
         updateLimit();
     }
 
     private void updateLimit() {
-        limit = holds.isEmpty() ? Long.MAX_VALUE : holds.element();
+        limit = holds.isEmpty() ? Long.MAX_VALUE : holds.firstKey();
     }
 }

@@ -2,12 +2,12 @@ package kvstore.txn;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import kvstore.ConflictException;
 import kvstore.KeyRange;
@@ -16,7 +16,6 @@ import kvstore.ReadSet;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
 import kvstore.internal.ExpiryClock;
-import kvstore.internal.KeyRangeSet;
 import kvstore.internal.WriteBatchInternal;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +30,21 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>The writer never reads the store, so a slow range or a failing read delays and fails only its own transaction.
+ * The registered reads are indexed, so the cost of checking a write is logarithmic in their number. A transaction leaves
+ * the index at its first conflict.
  *
  * <p><b>Threads.</b> Any number of transactions, and one writer at a time. A transaction registers and then reads; the
  * writer publishes and then checks the registered transactions. Every write is therefore seen by at least one of them.
  */
 public final class CommitTracker {
-    private final Map<Object, Commit> registered = new ConcurrentHashMap<>();
+    /** Guarded by this. */
+    private final Map<Object, Commit> registered = new HashMap<>();
 
-    /** The size of {@link #registered}. The map's own count is only an estimate during updates. */
-    private final AtomicInteger count = new AtomicInteger();
+    /** The reads of the registered transactions that no write has conflicted with. Guarded by this. */
+    private final IntervalTree<IndexedRead> index = new IntervalTree<>();
+
+    /** Whether {@link #registered} is empty, readable without the monitor. */
+    private volatile boolean empty = true;
 
     /** Writer only. */
     private final OperationCursor operation = new OperationCursor();
@@ -52,11 +57,18 @@ public final class CommitTracker {
      */
     public record Conflict(int read, KeyRange range) {}
 
+    private record IndexedRead(Commit commit, int read) {}
+
     /** Registers a read set under a unique identifier. The caller must close the result. */
-    public Commit register(Object id, ReadSet reads) {
+    public synchronized Commit register(Object id, ReadSet reads) {
         Commit commit = new Commit(id, reads);
+        for (int i = 0; i < commit.size(); i++) {
+            if (!commit.range(i).isEmpty()) {
+                commit.indexed.add(index.add(commit.range(i), new IndexedRead(commit, i)));
+            }
+        }
         registered.put(id, commit);
-        count.incrementAndGet();
+        empty = false;
         return commit;
     }
 
@@ -73,26 +85,35 @@ public final class CommitTracker {
     }
 
     /** Returns the transaction that is registered under an identifier, if any. */
-    public @Nullable Commit find(Object id) {
+    public synchronized @Nullable Commit find(Object id) {
         return registered.get(id);
     }
 
     public boolean isEmpty() {
-        return count.get() == 0;
+        return empty;
     }
 
     /** Reports a batch. This is required once it is visible to readers, or has failed and may be visible. */
     public void written(Operations batch) {
         if (!isEmpty()) {
-            registered.values().forEach(commit -> commit.checkAgainst(batch));
+            operation.reset(batch);
+            while (operation.next()) {
+                written(WriteBatchInternal.range(operation));
+            }
         }
     }
 
     /** Reports a batch by its keys, which are requested only if a transaction is registered. */
     public void written(Supplier<NavigableSet<byte[]>> sortedKeys) {
         if (!isEmpty()) {
-            NavigableSet<byte[]> keys = sortedKeys.get();
-            registered.values().forEach(commit -> commit.checkAgainst(keys));
+            sortedKeys.get().forEach(key -> written(KeyRange.only(key)));
+        }
+    }
+
+    private synchronized void written(KeyRange keys) {
+        for (IndexedRead found = index.findOverlapping(keys); found != null; found = index.findOverlapping(keys)) {
+            found.commit.conflict = new Conflict(found.read, keys);
+            found.commit.leaveIndex();
         }
     }
 
@@ -100,7 +121,9 @@ public final class CommitTracker {
     public final class Commit implements AutoCloseable {
         private final Object id;
         private final ReadSet reads;
-        private final KeyRangeSet ranges = new KeyRangeSet();
+
+        /** Guarded by the tracker. */
+        private final List<IntervalTree.Node<IndexedRead>> indexed = new ArrayList<>();
 
         /** Set by the transaction's thread or the writer, and never reset. */
         private volatile @Nullable Conflict conflict;
@@ -112,11 +135,10 @@ public final class CommitTracker {
         private Commit(Object id, ReadSet reads) {
             this.id = id;
             this.reads = reads;
-            reads.reads().forEach(read -> ranges.add(read.range()));
         }
 
-        /** Reads the ranges again, and records a conflict if one differs from the snapshot. */
-        public void compare(KeyValueStore current) throws IOException {
+        /** Reads the ranges again. If one differs from the snapshot, records a conflict and returns {@code true}. */
+        public boolean compare(KeyValueStore current) throws IOException {
             for (int i = 0; i < size() && conflict == null; i++) {
                 try {
                     ReadSet one =
@@ -128,8 +150,10 @@ public final class CommitTracker {
                     }
                 } catch (ConflictException e) {
                     conflict = new Conflict(i, range(i));
+                    return true;
                 }
             }
+            return false;
         }
 
         /** Records a conflict if one of the keys is in a range that the transaction has read. */
@@ -138,24 +162,6 @@ public final class CommitTracker {
                 byte[] first = writtenKeys.ceiling(Objects.requireNonNullElse(range(i).from(), new byte[0]));
                 if (first != null && range(i).contains(first)) {
                     conflict = new Conflict(i, KeyRange.only(first));
-                }
-            }
-        }
-
-        private void checkAgainst(Operations batch) {
-            operation.reset(batch);
-            while (conflict == null && operation.next()) {
-                boolean conflicts = switch (operation.kind()) {
-                    case PUT, DELETE -> ranges.contains(operation.key());
-                    case DELETE_RANGE -> ranges.overlaps(WriteBatchInternal.range(operation));
-                };
-                if (conflicts) {
-                    KeyRange written = WriteBatchInternal.range(operation);
-                    int read = 0;
-                    while (range(read).intersection(written).isEmpty()) {
-                        read++;
-                    }
-                    conflict = new Conflict(read, written);
                 }
             }
         }
@@ -204,9 +210,17 @@ public final class CommitTracker {
         /** Stops checking writes against this transaction. Further calls have no effect. */
         @Override
         public void close() {
-            if (registered.remove(id, this)) {
-                count.decrementAndGet();
+            synchronized (CommitTracker.this) {
+                leaveIndex();
+                if (registered.remove(id, this) && registered.isEmpty()) {
+                    empty = true;
+                }
             }
+        }
+
+        private void leaveIndex() {
+            indexed.forEach(index::remove);
+            indexed.clear();
         }
     }
 }

@@ -210,16 +210,18 @@ public final class KvClient implements ClusterStore {
 
     /** Completes with the value, or with {@code null} if the key is missing. */
     public CompletableFuture<byte @Nullable []> getAsync(byte[] key) {
-        checkOpen();
-        greeting.limits().checkKey(key.length);
-        return ask(Get.newBuilder().setKey(ByteString.copyFrom(key)).build(), ReplyDecoder::value);
+        return ask(getRequest(key).build(), ReplyDecoder::value);
     }
 
     /** Completes with the value and its remaining TTL, or with {@code null} if the key is missing. */
     public CompletableFuture<@Nullable Entry> findAsync(byte[] key) {
+        return ask(getRequest(key).build(), ReplyDecoder::entry);
+    }
+
+    private Get.Builder getRequest(byte[] key) {
         checkOpen();
         greeting.limits().checkKey(key.length);
-        return ask(Get.newBuilder().setKey(ByteString.copyFrom(key)).build(), ReplyDecoder::entry);
+        return Get.newBuilder().setKey(ByteString.copyFrom(key));
     }
 
     @Override
@@ -237,15 +239,10 @@ public final class KvClient implements ClusterStore {
     }
 
     private CompletableFuture<ClusterEntry> entry(byte[] key, long staleMillis) {
-        checkOpen();
+        Get get = getRequest(key).setMaxStalenessMillis(staleMillis).build();
         if (staleMillis == 0 || !greeting.has("stale")) {
             greeting.require("ttl", "times to live");
         }
-        greeting.limits().checkKey(key.length);
-        Get get = Get.newBuilder()
-                .setKey(ByteString.copyFrom(key))
-                .setMaxStalenessMillis(staleMillis)
-                .build();
         return ask(get, reply -> ClusterEntry.of(reply.getFound()));
     }
 
@@ -300,7 +297,7 @@ public final class KvClient implements ClusterStore {
     @Override
     public void write(WriteBatch batch) throws IOException {
         if (WriteBatchInternal.hasRanges(batch)) {
-            RangeDeletes.write(this, transactions()::snapshot, batch);
+            RangeDeletes.write(this, transactions(), batch);
         } else {
             ReplyDecoder.await(write(batch, false, BLOCKING));
         }
@@ -313,7 +310,7 @@ public final class KvClient implements ClusterStore {
 
     @Override
     public StoreTransaction beginTransaction(Duration timeout) throws IOException {
-        return Transactions.begin(this, transactions()::snapshot, timeout);
+        return Transactions.begin(this, transactions(), timeout);
     }
 
     @Override
@@ -364,6 +361,11 @@ public final class KvClient implements ClusterStore {
     }
 
     @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        return ReplyDecoder.awaitAll(keys, this::getAsync);
+    }
+
+    @Override
     public @Nullable Entry find(byte[] key) throws IOException {
         return ReplyDecoder.await(findAsync(key));
     }
@@ -387,22 +389,19 @@ public final class KvClient implements ClusterStore {
 
     @Override
     public void sync() throws IOException {
-        checkOpen();
         // Not retried: if the server restarted in between, a successful retry would hide the loss of earlier writes.
-        ReplyDecoder.await(done(Request.newBuilder().setSync(Sync.getDefaultInstance()), false));
+        await(Request.newBuilder().setSync(Sync.getDefaultInstance()), false);
     }
 
     @Override
     public void flush() throws IOException {
-        checkOpen();
-        ReplyDecoder.await(done(Request.newBuilder().setFlush(Flush.getDefaultInstance()), false));
+        await(Request.newBuilder().setFlush(Flush.getDefaultInstance()), false);
     }
 
     @Override
     public void compact(KeyRange range) throws IOException {
-        checkOpen();
         Compact compact = Compact.newBuilder().setRange(Ranges.of(range)).build();
-        ReplyDecoder.await(done(Request.newBuilder().setCompact(compact), true));
+        await(Request.newBuilder().setCompact(compact), true);
     }
 
     @Override
@@ -462,8 +461,9 @@ public final class KvClient implements ClusterStore {
         return timeout.limit(ReplyDecoder.map(writes.send(write.build(), style), read));
     }
 
-    private CompletableFuture<@Nullable Void> done(Request.Builder request, boolean repeatable) {
-        return ask(request.build(), null, repeatable, reply -> null);
+    private void await(Request.Builder request, boolean repeatable) throws IOException {
+        checkOpen();
+        ReplyDecoder.await(ask(request.build(), null, repeatable, reply -> reply));
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> ask(Get get, Function<Reply, T> read) {

@@ -293,7 +293,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
      */
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver receiver) {
         return WatchStream.begin(
-                calls.addAlways(channel.newCall(StoreGrpc.getWatchMethod(), options)),
+                calls.counted(channel.newCall(StoreGrpc.getWatchMethod(), options)),
                 request,
                 receiver,
                 status -> ConnectionProblem.of(address, status));
@@ -324,7 +324,8 @@ public final class StoreConnection implements Closeable, ReadConnection {
     @Override
     public PageStream pages() {
         return new PageStream(
-                calls.add(channel.newCall(StoreGrpc.getScanMethod(), options)),
+                channel.newCall(StoreGrpc.getScanMethod(), options),
+                calls,
                 timeout,
                 status -> ConnectionProblem.of(address, status));
     }

@@ -14,12 +14,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
+import kvstore.net.client.CallTimeout;
 import kvstore.net.client.OpenCalls;
+import kvstore.net.client.RemoteCursor;
+import kvstore.net.link.Ranges;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -172,13 +176,39 @@ class KvClientTest {
     @Test
     @LongTest
     void cursorsThatWereNotClosedAreNamedAsTheCause() throws IOException {
-        try (StoreConnection connection = StoreConnection.open(served.server.address())) {
+        try (StoreConnection connection =
+                StoreConnection.open(Address.parse(served.server.address()), Duration.ofSeconds(5))) {
             for (int i = 0; i < OpenCalls.MOST; i++) {
                 var _ = connection.pages();
             }
 
-            assertThatThrownBy(connection::pages).hasMessageContaining("close each one after use");
+            assertThatThrownBy(scan(connection)::join).hasMessageContaining("close each one after use");
         }
+    }
+
+    @Test
+    @LongTest
+    void scansBeyondTheLimitWaitForACursorToClose() throws IOException {
+        client.write(new WriteBatch().put(bytes("a"), new byte[20_000]).put(bytes("b"), new byte[20_000]));
+        try (StoreConnection connection = StoreConnection.open(served.server.address())) {
+            RemoteCursor unfinished = scan(connection).join();
+            for (int i = 1; i < OpenCalls.MOST; i++) {
+                var _ = connection.pages();
+            }
+            List<CompletableFuture<RemoteCursor>> waiting =
+                    Stream.generate(() -> scan(connection)).limit(20).toList();
+            assertThat(waiting).noneMatch(CompletableFuture::isDone);
+
+            unfinished.close();
+
+            for (CompletableFuture<RemoteCursor> scan : waiting) {
+                assertThat(keys(scan.join())).containsExactly("a", "b");
+            }
+        }
+    }
+
+    private static CompletableFuture<RemoteCursor> scan(StoreConnection connection) {
+        return RemoteCursor.open(connection, Ranges.scan(KeyRange.all(), false, 0), CallTimeout.NONE);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
+import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
@@ -52,6 +54,7 @@ class RemoteTransactionsTest {
         final List<Request> writes = new CopyOnWriteArrayList<>();
         volatile UnaryOperator<HelloReply.Builder> hello = UnaryOperator.identity();
         volatile BiConsumer<Request, Consumer<Reply>> onWrite = this::apply;
+        volatile BiConsumer<Request, Consumer<Reply>> onGet = this::apply;
 
         void apply(Request write, Consumer<Reply> answer) {
             served.service.ask(List.of(write), answer);
@@ -70,6 +73,8 @@ class RemoteTransactionsTest {
                 if (request.hasWrite()) {
                     writes.add(request);
                     onWrite.accept(request, answer);
+                } else if (request.hasGet()) {
+                    onGet.accept(request, answer);
                 } else {
                     apply(request, answer);
                 }
@@ -89,6 +94,43 @@ class RemoteTransactionsTest {
         proxy.close();
         server.close();
         served.close();
+    }
+
+    @Test
+    void aMultiGetSendsAllItsKeysBeforeItWaitsForAReply() throws IOException {
+        served.store.put(KEY, VALUE);
+        List<byte[]> keys = Collections.nCopies(20, KEY);
+        List<Runnable> held = new CopyOnWriteArrayList<>();
+        front.onGet = (get, answer) -> {
+            held.add(() -> front.apply(get, answer));
+            if (held.size() % keys.size() == 0) {
+                List.copyOf(held)
+                        .subList(held.size() - keys.size(), held.size())
+                        .forEach(Runnable::run);
+            }
+        };
+
+        try (KvClient client = KvClient.connect(server.address());
+                Snapshot snapshot = client.snapshot();
+                StoreTransaction transaction = client.beginTransaction()) {
+            for (Reader reader : List.of(client, snapshot, transaction)) {
+                assertThat(reader.getAll(keys)).hasSameSizeAs(keys).containsOnly(VALUE);
+            }
+        }
+    }
+
+    @Test
+    @LongTest
+    void aCommitWithoutAReplyEndsAtTheTimeoutWithAnUnknownOutcome() throws IOException {
+        List<Runnable> held = new CopyOnWriteArrayList<>();
+        front.onWrite = (write, answer) -> held.add(() -> front.apply(write, answer));
+
+        try (KvClient client = KvClient.connect(server.address(), Duration.ofMinutes(10))) {
+            assertThatThrownBy(() -> client.runInTransaction(Duration.ofSeconds(3), txn -> txn.put(KEY, VALUE)))
+                    .isInstanceOf(SocketTimeoutException.class)
+                    .hasMessageContaining("may still be applied");
+            held.forEach(Runnable::run);
+        }
     }
 
     @Test

@@ -1,7 +1,9 @@
 package kvstore.sharded;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import kvstore.ConflictException;
@@ -39,6 +41,15 @@ final class OnDemandSnapshot implements Snapshot {
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
         return covering(key).get(key);
+    }
+
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        ShardedSnapshot view = null;
+        for (byte[] key : keys) {
+            view = covering(key); // each view includes the parts of the earlier ones
+        }
+        return view == null ? new ArrayList<>() : view.getAll(keys);
     }
 
     @Override

@@ -27,6 +27,11 @@ final class ShardedSnapshot implements Snapshot {
     }
 
     @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        return MultiGet.of(keys, record(), (server, own) -> partOf(server).getAll(own));
+    }
+
+    @Override
     public @Nullable Entry find(byte[] key) throws IOException {
         return partOf(key).find(key);
     }

@@ -226,6 +226,22 @@ public final class ShardedStore implements ClusterStore {
         return read(key, store -> store.get(key));
     }
 
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        checkOpen();
+        ListRecord record = shards.record();
+        return MultiGet.of(keys, record, (server, own) -> {
+            boolean stable = record.step() != ListRecord.Step.CLOSING;
+            List<byte @Nullable []> values = shards.at(server).store().getAll(own);
+            if (!stable || !record.isSameAs(shards.at(server).record())) { // the server may have lost some keys
+                for (int i = 0; i < own.size(); i++) {
+                    values.set(i, get(own.get(i)));
+                }
+            }
+            return values;
+        });
+    }
+
     private interface Read<T> {
         @Nullable
         T of(KeyValueStore store) throws IOException;

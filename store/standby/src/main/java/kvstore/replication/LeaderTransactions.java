@@ -5,10 +5,14 @@ import kvstore.ConflictException;
 import kvstore.ForwardingStore;
 import kvstore.KeyValueStore;
 import kvstore.ReadSet;
+import kvstore.TransactionTimeoutException;
 import kvstore.WriteBatch;
+import kvstore.codec.Deadline;
+import kvstore.codec.Operations;
 import kvstore.internal.RangeDeletes;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.txn.CommitTracker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commits the transactions of a {@link LeadingStore} locally, without waiting for standbys. The engine cannot validate
@@ -44,10 +48,14 @@ final class LeaderTransactions extends ForwardingStore {
         if (WriteBatchInternal.hasRanges(batch)) {
             RangeDeletes.writeIf(this, reads, batch);
         } else if (batch.size() > 0) {
+            // The engine must not reject a batch that is already in the change log.
+            Operations operations = WriteBatchInternal.operations(batch);
+            Deadline deadline = operations.commitDeadline();
+            operations.commitBy(null);
             try (CommitTracker.Commit commit = commits.validate(reads, store)) {
                 Runnable release = commit.holdExpiry(store);
                 try {
-                    writer.writeIf(() -> checkUnchanged(commit, reads), batch);
+                    writer.writeIf(() -> check(commit, reads, deadline), batch);
                 } finally {
                     release.run();
                 }
@@ -55,7 +63,10 @@ final class LeaderTransactions extends ForwardingStore {
         }
     }
 
-    private void checkUnchanged(CommitTracker.Commit commit, ReadSet reads) throws ConflictException {
+    private void check(CommitTracker.Commit commit, ReadSet reads, @Nullable Deadline deadline) throws IOException {
+        if (deadline != null && deadline.remainingNanos() <= 0) {
+            throw new TransactionTimeoutException(deadline.timeout());
+        }
         CommitTracker.Conflict conflict = commit.conflict(store);
         if (conflict != null) {
             throw new ConflictException(reads.reads().get(conflict.read()).range());

@@ -23,6 +23,12 @@ record Bounds(KeyRange keys, KeyRange closed) {
                 closed.intersection(after(key, true, descending)));
     }
 
+    /** Returns the bounds of the submap whose keys start with a prefix. */
+    Bounds withPrefix(byte[] prefix) {
+        KeyRange range = KeyRange.prefix(prefix);
+        return new Bounds(keys.intersection(range), closed.intersection(range));
+    }
+
     /** Returns whether the key is in range and has a length that a store accepts. */
     boolean mayContain(byte[] key) {
         return key.length > 0 && key.length <= Limits.MAX_KEY_BYTES && keys.contains(key);

@@ -32,6 +32,16 @@ public interface Codec<T> {
      */
     T decode(byte[] bytes);
 
+    /**
+     * Returns a codec for another type, such as a record, whose objects are converted to and from this codec's type. It
+     * has the order of the converted objects.
+     */
+    default <R> Codec<R> map(Function<? super R, ? extends T> to, Function<? super T, ? extends R> from) {
+        Objects.requireNonNull(to, "to");
+        Objects.requireNonNull(from, "from");
+        return of(object -> encode(to.apply(object)), bytes -> from.apply(decode(bytes)));
+    }
+
     /** Returns a codec that calls the two functions. */
     static <T> Codec<T> of(Function<? super T, byte[]> encoder, Function<byte[], ? extends T> decoder) {
         Objects.requireNonNull(encoder, "encoder");
@@ -81,6 +91,11 @@ public interface Codec<T> {
      */
     static Codec<UUID> uuids() {
         return of(Codec::encodeUuid, Codec::decodeUuid);
+    }
+
+    /** Returns the codec of {@linkplain Tuple tuples}, in their natural order. */
+    static Codec<Tuple> tuples() {
+        return of(Tuple::encode, bytes -> Tuple.decode(bytes.clone()));
     }
 
     /** Returns the identity codec. The order is that of {@link java.util.Arrays#compareUnsigned(byte[], byte[])}. */

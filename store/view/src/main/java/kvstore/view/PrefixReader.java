@@ -3,6 +3,7 @@ package kvstore.view;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import kvstore.Cursor;
@@ -32,6 +33,11 @@ class PrefixReader implements Reader {
     @Override
     public byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException {
         return reader.get(space.toStored(key), trace);
+    }
+
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        return reader.getAll(keys.stream().map(space::toStored).toList());
     }
 
     @Override

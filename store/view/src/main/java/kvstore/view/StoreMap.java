@@ -12,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.function.BiFunction;
@@ -19,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.Reader;
 import kvstore.StoreTransaction;
 import kvstore.internal.Transactions;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Keys and values</b> must not be {@code null}. Keys are identified and ordered by their {@linkplain Codec
  * encodings}, and {@link #comparator} has the same order. Two values match if they are {@linkplain Objects#deepEquals
  * equal}, or have the same class and encoding. The {@code equals} and {@code hashCode} methods of the map and its
- * entries use those of the values, as in any map. Writing a key removes its TTL.
+ * entries use those of the values, as in any map. Only {@code merge}, {@code compute…} and {@code replaceAll} keep
+ * the TTL of a key that they write.
  *
  * <p><b>Atomicity.</b> Each method that reads and writes an entry, such as {@code put}, {@code merge} or {@code
  * pollFirstEntry}, is one {@linkplain KeyValueStore#transact transaction}. After a conflict, a function is called
@@ -43,8 +46,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #clear} has the guarantees of {@link KeyValueStore#deleteRange}. On sharded servers, polling requires a key
  * space with a hash tag.
  *
- * <p>A map never joins the caller's transaction: inside {@code transact}, it writes immediately, on every attempt. A slow
- * function on a frequently updated key can starve, and then fails at the {@linkplain #withTimeout timeout}.
+ * <p>Inside {@code transact}, use the view that {@link #in} returns. The map itself writes immediately, on every attempt.
  *
  * <p><b>Iterators</b> are weakly consistent: they return each key at most once and in order, and may or may not reflect
  * concurrent writes. They need not be closed. {@link #size} scans the whole map.
@@ -90,6 +92,24 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
         return new StoreMap<>(store.withTimeout(timeout), bounds, descending);
     }
 
+    /**
+     * Returns a view of the same keys in a transaction, or a read-only view of them in a snapshot or another reader. The
+     * view has the lifetime and thread rules of that source. Its calls are part of the transaction, even bulk operations.
+     */
+    public StoreMap<K, V> in(Reader source) {
+        return new StoreMap<>(store.in(source), bounds, descending);
+    }
+
+    /** Returns a copy of the entries that exist for the keys, in the keys' order. See {@link Reader#getAll}. */
+    public SequencedMap<K, V> getAll(Collection<? extends K> keys) {
+        return store.getAll(keys, bounds::mayContain);
+    }
+
+    /** Returns the remaining TTL of a key, or empty if the key is absent or does not expire. */
+    public Optional<Duration> timeToLive(K key) {
+        return lookupKey(key).flatMap(store::timeToLive);
+    }
+
     @Override
     public @Nullable V get(@Nullable Object key) {
         return lookupKey(key).flatMap(store::get).orElse(null);
@@ -129,6 +149,12 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     @Override
     public @Nullable V put(K key, V value) {
         return store.exchangeIf(writeKey(key), before -> true, store.encodeValue(value))
+                .orElse(null);
+    }
+
+    /** Like {@link #put(Object, Object)}, with a time to live (TTL) of at least a millisecond. */
+    public @Nullable V put(K key, V value, Duration timeToLive) {
+        return store.exchange(writeKey(key), store.encodeValue(value), timeToLive)
                 .orElse(null);
     }
 
@@ -385,6 +411,11 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     @Override
     public StoreMap<K, V> tailMap(K fromKey) {
         return tailMap(fromKey, true);
+    }
+
+    /** Returns the submap of the keys whose encodings start with that of the prefix, such as a string or a tuple. */
+    public StoreMap<K, V> prefixMap(K prefix) {
+        return within(bounds.withPrefix(store.encodeKey(prefix)));
     }
 
     private StoreMap<K, V> within(Bounds narrower) {

@@ -3,14 +3,20 @@ package kvstore.view;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import kvstore.Cursor;
+import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
@@ -22,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * form, including the key space's prefix. An {@link IOException} is rethrown as {@link UncheckedIOException}.
  */
 final class TypedStore<K, V> {
-    private final KeyValueStore store;
+    /** A store, a transaction, or a read-only view such as a snapshot. */
+    private final Reader source;
+
     private final KeySpace space;
     private final Codec<K> keys;
     private final Codec<V> values;
@@ -58,8 +66,8 @@ final class TypedStore<K, V> {
         }
     }
 
-    TypedStore(KeyValueStore store, KeySpace space, Codec<K> keys, Codec<V> values, Duration timeout) {
-        this.store = Objects.requireNonNull(store, "store");
+    TypedStore(Reader source, KeySpace space, Codec<K> keys, Codec<V> values, Duration timeout) {
+        this.source = Objects.requireNonNull(source, "source");
         this.space = Objects.requireNonNull(space, "space");
         this.keys = Objects.requireNonNull(keys, "keys");
         this.values = Objects.requireNonNull(values, "values");
@@ -67,7 +75,11 @@ final class TypedStore<K, V> {
     }
 
     TypedStore<K, V> withTimeout(Duration other) {
-        return new TypedStore<>(store, space, keys, values, other);
+        return new TypedStore<>(source, space, keys, values, other);
+    }
+
+    TypedStore<K, V> in(Reader other) {
+        return new TypedStore<>(other, space, keys, values, timeout);
     }
 
     /** @throws ClassCastException if the codec does not accept the key's type */
@@ -135,6 +147,32 @@ final class TypedStore<K, V> {
         return call(reader -> read(reader, key));
     }
 
+    /** Reads the keys that the filter accepts with one multi-get. */
+    SequencedMap<K, V> getAll(Collection<? extends K> wanted, Predicate<byte[]> filter) {
+        List<K> accepted = new ArrayList<>(wanted.size());
+        List<byte[]> stored = new ArrayList<>(wanted.size());
+        for (K key : wanted) {
+            byte[] encoded = encodeKey(key);
+            if (filter.test(encoded)) {
+                accepted.add(key);
+                stored.add(encoded);
+            }
+        }
+        List<byte @Nullable []> found = call(reader -> reader.getAll(stored));
+        SequencedMap<K, V> entries = LinkedHashMap.newLinkedHashMap(stored.size());
+        for (int i = 0; i < stored.size(); i++) {
+            byte[] value = found.get(i);
+            if (value != null) {
+                entries.put(accepted.get(i), decodeValue(stored.get(i), value));
+            }
+        }
+        return entries;
+    }
+
+    Optional<Duration> timeToLive(byte[] key) {
+        return call(reader -> Optional.ofNullable(reader.find(key)).flatMap(Entry::timeToLive));
+    }
+
     boolean contains(byte[] key) {
         return call(reader -> reader.get(key) != null);
     }
@@ -171,8 +209,10 @@ final class TypedStore<K, V> {
                 if (!cursor.next()) {
                     return Optional.empty();
                 }
+                // Decode first: the caller's own transaction may commit after a codec has thrown.
+                T first = decoder.apply(cursor.key(), decoder.valueOf(cursor));
                 transaction.delete(cursor.key());
-                return Optional.of(decoder.apply(cursor.key(), decoder.valueOf(cursor)));
+                return Optional.of(first);
             }
         });
     }
@@ -192,7 +232,19 @@ final class TypedStore<K, V> {
         });
     }
 
-    /** Atomically applies a function to the value if it satisfies the condition. Returns the value after the call. */
+    /** Atomically writes a value with a TTL. Returns the value before the call. */
+    Optional<V> exchange(byte[] key, byte[] value, Duration timeToLive) {
+        return transact(transaction -> {
+            Optional<V> before = read(transaction, key);
+            transaction.put(key, value, timeToLive);
+            return before;
+        });
+    }
+
+    /**
+     * Atomically applies a function to the value if it satisfies the condition, and keeps the TTL. Returns the value
+     * after the call.
+     */
     Optional<V> computeIf(byte[] key, Predicate<Optional<V>> condition, Function<Optional<V>, Optional<V>> function) {
         return transact(transaction -> {
             Optional<V> before = read(transaction, key);
@@ -200,7 +252,9 @@ final class TypedStore<K, V> {
                 return before;
             }
             Optional<V> after = function.apply(before);
-            if (before.isPresent() || after.isPresent()) {
+            if (before.isPresent() && after.isPresent()) {
+                transaction.putKeepingTtl(key, encodeValue(after.get()));
+            } else if (before.isPresent() || after.isPresent()) {
                 write(transaction, key, after.map(this::encodeValue).orElse(null));
             }
             return after;
@@ -220,24 +274,29 @@ final class TypedStore<K, V> {
     }
 
     void put(byte[] key, byte[] value) {
-        try {
-            store.put(key, value);
-        } catch (IOException e) {
-            throw unchecked(e);
-        }
+        write(writer -> writer.put(key, value));
     }
 
     void delete(byte[] key) {
-        try {
-            store.delete(key);
-        } catch (IOException e) {
-            throw unchecked(e);
-        }
+        write(writer -> writer.delete(key));
     }
 
     void deleteRange(KeyRange range) {
+        write(writer -> writer.deleteRange(range));
+    }
+
+    private interface Write {
+        void to(KeySpace.View writer) throws IOException;
+    }
+
+    private void write(Write write) {
         try {
-            store.deleteRange(range);
+            write.to(
+                    switch (source) {
+                        case KeyValueStore store -> KeySpace.WHOLE_STORE.in(store);
+                        case StoreTransaction transaction -> KeySpace.WHOLE_STORE.in(transaction);
+                        default -> throw readOnly();
+                    });
         } catch (IOException e) {
             throw unchecked(e);
         }
@@ -260,12 +319,20 @@ final class TypedStore<K, V> {
     }
 
     private <T> T transact(StoreTransaction.Body<T> body) {
-        return call(source -> source.transact(timeout, body));
+        return call(reader -> switch (reader) {
+            case KeyValueStore store -> store.transact(timeout, body);
+            case StoreTransaction transaction -> body.run(transaction);
+            default -> throw readOnly();
+        });
     }
 
-    private <T> T call(Io<KeyValueStore, T> operation) {
+    private static UnsupportedOperationException readOnly() {
+        return new UnsupportedOperationException("this map is a read-only view; write in a transaction or the store");
+    }
+
+    private <T> T call(Io<Reader, T> operation) {
         try {
-            return operation.apply(store);
+            return operation.apply(source);
         } catch (IOException e) {
             throw unchecked(e);
         }

@@ -46,8 +46,9 @@ public final class CommitValidator {
             return;
         }
         try (Commit transaction = commits.register(WriteBatchInternal.operations(batch), reads)) {
-            if (!snapshotIsLatest.getAsBoolean() || expiry.isUsed()) { // an entry expires without a write
-                transaction.compare(store);
+            boolean mayDiffer = !snapshotIsLatest.getAsBoolean() || expiry.isUsed(); // entries expire without a write
+            // A conflict that the leader has recorded is thrown only after the queue, when a retry can see its cause.
+            if (mayDiffer && transaction.compare(store)) {
                 transaction.throwIfConflicting();
             }
             Runnable release = transaction.holdExpiry(store);

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import kvstore.TransactionTimeoutException;
 import kvstore.base.CommitDelay;
+import kvstore.codec.Deadline;
 import kvstore.codec.Operations;
 import kvstore.explain.Explanation;
 import kvstore.explain.Trace;
@@ -120,7 +122,7 @@ public final class Committer {
         this.target = target;
     }
 
-    /** Commits the batch, blocking until it is committed. */
+    /** Commits the batch, blocking until it is committed or is still queued at its commit deadline. */
     public void commit(Operations operations) throws IOException {
         commit(operations, null);
     }
@@ -129,10 +131,30 @@ public final class Committer {
     public void commit(Operations operations, @Nullable Trace trace) throws IOException {
         latch.check();
         Waiter follower = leadOrWait(operations, trace);
+        Deadline deadline = operations.commitDeadline();
+        if (follower != null && deadline != null) {
+            withdrawAt(deadline, follower);
+        }
         if (follower == null || awaitLeadership(follower)) {
             lead(operations, trace);
         } else {
             conclude(follower, trace);
+        }
+    }
+
+    /** Waits until the deadline, and then throws unless the waiter has left the queue. */
+    private void withdrawAt(Deadline deadline, Waiter waiter) throws TransactionTimeoutException {
+        int yields = quick ? YIELDS_BEFORE_SLEEP : 0;
+        while (yields > 0 && waiter.state == State.WAITS && yielder.tryYield()) {
+            yields--;
+        }
+        if (!deadline.parkUntil(() -> waiter.state != State.WAITS)) {
+            synchronized (monitor) {
+                if (waiting.remove(waiter)) {
+                    queued = waiting.size;
+                    throw new TransactionTimeoutException(deadline.timeout());
+                }
+            }
         }
     }
 
@@ -394,15 +416,25 @@ public final class Committer {
         @Nullable
         Waiter poll() {
             Waiter waiter = first;
-            if (waiter != null) {
-                first = waiter.nextInQueue;
-                waiter.nextInQueue = null;
-                if (first == null) {
-                    last = null;
+            return waiter != null && remove(waiter) ? waiter : null;
+        }
+
+        /** Searches from the front, where the waiters that time out usually are. */
+        boolean remove(Waiter waiter) {
+            for (Waiter previous = null, each = first; each != null; previous = each, each = each.nextInQueue) {
+                if (each == waiter) {
+                    if (previous == null) {
+                        first = each.nextInQueue;
+                    } else {
+                        previous.nextInQueue = each.nextInQueue;
+                    }
+                    last = last == each ? previous : last;
+                    each.nextInQueue = null;
+                    size--;
+                    return true;
                 }
-                size--;
             }
-            return waiter;
+            return false;
         }
     }
 

@@ -22,7 +22,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Benchmark adapter for RocksDB's {@link OptimisticTransactionDB}, with the options of {@link RocksDbWithFilters}. Each
- * thread reuses one transaction object. Transactions take no snapshot, because {@code getForUpdate} already makes a
+ * platform thread reuses one transaction object. Transactions take no snapshot, because {@code getForUpdate} already makes a
  * transfer serializable.
  */
 final class RocksDbTransactions implements TransactionsWorker.Store, Transfers.Bank {
@@ -78,11 +78,18 @@ final class RocksDbTransactions implements TransactionsWorker.Store, Transfers.B
                 if (code != Status.Code.Busy && code != Status.Code.TryAgain) {
                     throw new IOException(e);
                 }
+            } finally {
+                if (Thread.currentThread().isVirtual()) {
+                    transaction.close();
+                }
             }
         }
     }
 
     private Transaction begin() {
+        if (Thread.currentThread().isVirtual()) {
+            return db.beginTransaction(writes); // the thread ends after one transfer
+        }
         Transaction previous = transactions.get(Thread.currentThread());
         return previous != null
                 ? db.beginTransaction(writes, previous)

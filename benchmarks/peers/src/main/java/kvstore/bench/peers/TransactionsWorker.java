@@ -4,10 +4,16 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import kvstore.Compression;
 import kvstore.bench.process.Measurements;
@@ -21,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** The child process of {@link TransactionsMain}. Runs one suite on one store, and names each result after its row. */
 public final class TransactionsWorker {
     private static final int SYNC_THREADS = 16;
+    private static final int BURST_TRANSFERS = 10_000;
+    private static final int BURST_ROUNDS = 5;
     private static final int BATCH_KEYS = 1_000;
     private static final int WARM_UP_STORES = 50;
     private static final int WARM_UP_RANGES = 200;
@@ -39,6 +47,7 @@ public final class TransactionsWorker {
 
     enum Suite {
         TRANSFERS,
+        VIRTUAL_THREADS,
         RANGE_DELETION,
         KAFKA_STREAMS
     }
@@ -73,6 +82,7 @@ public final class TransactionsWorker {
                 IdleWait.ofDisk();
                 worker.transfers("transfers/s, fsync, " + SYNC_THREADS + " threads", true, SYNC_THREADS);
             }
+            case VIRTUAL_THREADS -> worker.bursts();
             case RANGE_DELETION -> worker.rangeDeletion(10 * worker.keys);
             case KAFKA_STREAMS ->
                 new StateStoreLoad(worker.ours, worker.directory)
@@ -94,6 +104,45 @@ public final class TransactionsWorker {
             measured.add(row, transfers.perSecond(threads, seconds));
             transfers.verify();
         }
+    }
+
+    /** Measures the CPU time of the process for transfers without conflicts, each in a virtual thread of its own. */
+    private void bursts() throws IOException, InterruptedException {
+        try (Store store = open(true)) {
+            Transfers.among(2 * BURST_TRANSFERS, store.bank());
+            for (int atOnce : List.of(100, 1_000, 10_000)) {
+                cpuMicrosPerTransfer(store.bank(), atOnce); // warm-up
+                measured.add(
+                        String.format(Locale.ROOT, "CPU microseconds per transfer, %,d virtual threads", atOnce),
+                        cpuMicrosPerTransfer(store.bank(), atOnce));
+            }
+        }
+    }
+
+    private static double cpuMicrosPerTransfer(Transfers.Bank bank, int atOnce)
+            throws IOException, InterruptedException {
+        Duration before = cpuTime();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (long first = 0; first < BURST_ROUNDS * BURST_TRANSFERS; first += atOnce) {
+                List<Callable<Long>> burst = LongStream.range(first, first + atOnce)
+                        .map(number -> 2 * (number % BURST_TRANSFERS))
+                        .<Callable<Long>>mapToObj(account -> () -> {
+                            bank.transfer(Keys.inOrder(account), Keys.inOrder(account + 1));
+                            return account;
+                        })
+                        .toList();
+                for (Future<Long> transfer : threads.invokeAll(burst)) {
+                    transfer.get();
+                }
+            }
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        }
+        return cpuTime().minus(before).toNanos() / 1e3 / (BURST_ROUNDS * BURST_TRANSFERS);
+    }
+
+    private static Duration cpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
     private void rangeDeletion(int count) throws IOException {

@@ -5,6 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kvstore.net.ConnectionLostException;
@@ -21,30 +22,50 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PageStream extends ClientCall.Listener<ScanPage> {
     private final ClientCall<ScanRequest, ScanPage> call;
+    private final OpenCalls calls;
     private final Duration timeout;
     private final Function<Status, String> explain;
 
-    // Set by the scanning thread before it requests the page; read by the network thread.
+    /** The last use of the call. Uses are chained, because the call starts in whichever thread admits it. */
+    private volatile CompletableFuture<?> used;
+
+    // Set before the page is requested; read by the network thread.
     private volatile CompletableFuture<ScanPage> page = new CompletableFuture<>();
     // Set once by the network thread.
     private volatile @Nullable ConnectionLostException lost;
 
     /**
-     * Starts the call.
+     * Starts the call as soon as the connection admits it.
      *
      * @param timeout the timeout for each page
      * @param explain converts the call's final status to an error message
      */
-    public PageStream(ClientCall<ScanRequest, ScanPage> call, Duration timeout, Function<Status, String> explain) {
-        this.call = call;
+    public PageStream(
+            ClientCall<ScanRequest, ScanPage> scan,
+            OpenCalls calls,
+            Duration timeout,
+            Function<Status, String> explain) {
+        this.call = calls.counted(scan);
+        this.calls = calls;
         this.timeout = timeout;
         this.explain = explain;
-        call.start(this, new Metadata());
+        this.used = calls.admit(call, timeout).thenRun(() -> call.start(this, new Metadata()));
     }
 
     /** Requests a page. The previous page must have arrived. */
     CompletableFuture<ScanPage> next(ScanRequest request) {
         CompletableFuture<ScanPage> next = new CompletableFuture<>();
+        used = used.whenComplete((_, failure) -> {
+            if (failure == null) {
+                send(request, next);
+            } else {
+                next.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
+            }
+        });
+        return next;
+    }
+
+    private void send(ScanRequest request, CompletableFuture<ScanPage> next) {
         page = next;
         ConnectionLostException earlier = lost;
         if (earlier != null) {
@@ -54,7 +75,7 @@ public final class PageStream extends ClientCall.Listener<ScanPage> {
             call.request(1);
         }
         Status late = Status.DEADLINE_EXCEEDED.withDescription("no page of a scan for " + timeout.toMillis() + " ms");
-        return next.completeOnTimeout(
+        var _ = next.completeOnTimeout(
                 ScanPage.newBuilder()
                         .setFailure(Failures.of(Reason.UNAVAILABLE, explain.apply(late)))
                         .build(),
@@ -63,7 +84,8 @@ public final class PageStream extends ClientCall.Listener<ScanPage> {
     }
 
     void cancel() {
-        call.cancel("the cursor is closed", null);
+        calls.withdraw(call);
+        used = used.thenRun(() -> call.cancel("the cursor is closed", null));
     }
 
     @Override

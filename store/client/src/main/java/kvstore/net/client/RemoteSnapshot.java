@@ -90,6 +90,11 @@ public final class RemoteSnapshot implements VersionedSnapshot {
     }
 
     @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        return ReplyDecoder.awaitAll(keys, key -> read(key, ReplyDecoder::value));
+    }
+
+    @Override
     public @Nullable Entry find(byte[] key) throws IOException {
         return ReplyDecoder.await(findRemote(key));
     }

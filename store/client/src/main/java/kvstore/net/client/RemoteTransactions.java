@@ -1,8 +1,10 @@
 package kvstore.net.client;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import kvstore.ConflictException;
@@ -11,7 +13,9 @@ import kvstore.KeyValueStore;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
+import kvstore.codec.Deadline;
 import kvstore.internal.RangeDeletes;
+import kvstore.internal.Transactions;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.net.RefusedException;
 import kvstore.net.StoreConnection;
@@ -21,6 +25,7 @@ import kvstore.net.link.TtlChecksum;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Write;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client side of transactions. A transaction reads a leased snapshot, and commits with one write whose conditions
@@ -31,7 +36,10 @@ import kvstore.net.v1.Write;
  *
  * <p><b>Threads.</b> Any.
  */
-public final class RemoteTransactions {
+public final class RemoteTransactions implements Transactions.SnapshotSource {
+    /** The minimum wait for the reply to a commit, because giving up leaves its outcome unknown. */
+    private static final long MIN_COMMIT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** The number of consecutive attempts with a failed read, after which a transaction pauses the writers. */
     private static final int OPTIMISTIC_ATTEMPTS = 2;
 
@@ -53,7 +61,19 @@ public final class RemoteTransactions {
         this.timeout = timeout;
     }
 
+    @Override
+    public Object identity(KeyValueStore view) {
+        return route;
+    }
+
+    /** A cluster reports only the remaining TTL, so writing that back would postpone the expiry at each commit. */
+    @Override
+    public boolean keepsTtls() {
+        return greeting.has("ttl");
+    }
+
     /** Opens the snapshot for a transaction. */
+    @Override
     public Snapshot snapshot() throws IOException {
         checkSupported();
         AtomicInteger failures = FAILED_ATTEMPTS.get();
@@ -93,7 +113,10 @@ public final class RemoteTransactions {
             if (!snapshot.cluster().isEmpty() && TransactionSnapshot.mayHaveReadTtls(reads.snapshot())) {
                 TtlChecksum.addTo(commit, reads.snapshot());
             }
-            commit(commit, snapshot.cluster());
+            commit(
+                    commit,
+                    snapshot.cluster(),
+                    WriteBatchInternal.operations(batch).commitDeadline());
         }
     }
 
@@ -118,10 +141,14 @@ public final class RemoteTransactions {
         throw new IllegalStateException("the server's snapshot has no shard for a hash slot: slot=" + slot);
     }
 
-    private void commit(Write.Builder commit, String cluster) throws IOException {
+    private void commit(Write.Builder commit, String cluster, @Nullable Deadline deadline) throws IOException {
+        CallTimeout limit = deadline == null
+                ? timeout
+                : CallTimeout.of(
+                        timeout.min(Duration.ofNanos(Math.max(MIN_COMMIT_WAIT_NANOS, deadline.remainingNanos()))));
         int refused;
         try {
-            refused = ReplyDecoder.await(timeout.limit(writes.send(commit.build(), cluster, CallStyle.BLOCKING)))
+            refused = ReplyDecoder.await(limit.limit(writes.send(commit.build(), cluster, CallStyle.BLOCKING)))
                     .getRefusedCondition();
         } catch (RefusedException e) {
             throw e.reason() == Reason.SNAPSHOT_GONE ? new ConflictException(e) : e;

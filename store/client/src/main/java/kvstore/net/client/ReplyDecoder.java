@@ -5,6 +5,8 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -110,6 +112,23 @@ public final class ReplyDecoder {
             return result.join();
         } catch (CompletionException e) {
             throw thrown(e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    /** Pipelines the gets of several keys, and waits for their values. After a failure, abandons the remaining ones. */
+    public static List<byte @Nullable []> awaitAll(
+            List<byte[]> keys, Function<byte[], CompletableFuture<byte @Nullable []>> get) throws IOException {
+        List<CompletableFuture<byte @Nullable []>> calls = new ArrayList<>(keys.size());
+        try {
+            keys.forEach(key -> calls.add(get.apply(key)));
+            List<byte @Nullable []> values = new ArrayList<>(calls.size());
+            for (CompletableFuture<byte @Nullable []> call : calls) {
+                values.add(await(call));
+            }
+            return values;
+        } catch (IOException | RuntimeException e) {
+            calls.forEach(call -> call.completeExceptionally(e));
+            throw e;
         }
     }
 

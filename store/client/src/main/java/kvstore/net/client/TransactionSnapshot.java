@@ -3,6 +3,7 @@ package kvstore.net.client;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import kvstore.ConflictException;
 import kvstore.Cursor;
@@ -59,6 +60,15 @@ public final class TransactionSnapshot implements Snapshot {
     public byte @Nullable [] get(byte[] key) throws IOException {
         try {
             return snapshot.get(key);
+        } catch (IOException e) {
+            throw conflictIfLost(e);
+        }
+    }
+
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        try {
+            return snapshot.getAll(keys);
         } catch (IOException e) {
             throw conflictIfLost(e);
         }

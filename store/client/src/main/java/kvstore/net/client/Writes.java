@@ -108,7 +108,9 @@ public final class Writes {
 
     /** @param deadlineMillis a deadline, or a negated TTL that starts on the server; see {@link ExpiringValue} */
     private static void setDeadline(Change.Builder change, long deadlineMillis, HandshakeState greeting) {
-        if (deadlineMillis < 0) {
+        if (deadlineMillis == ExpiringValue.KEEP) {
+            change.setKeepTtl(true);
+        } else if (deadlineMillis < 0) {
             change.setTtlMillis(-deadlineMillis);
         } else if (deadlineMillis != ExpiringValue.NEVER && greeting.has("deadline")) {
             change.setDeadlineMillis(Math.max(1, deadlineMillis));

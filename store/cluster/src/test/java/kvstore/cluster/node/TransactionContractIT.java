@@ -13,7 +13,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kvstore.ConflictException;
 import kvstore.Cursor;
@@ -303,6 +308,61 @@ class TransactionContractIT {
             assertThat(failure).isNull();
             assertThat(entries(store)).containsExactly("x=11", "y=20");
         }
+    }
+
+    @Test
+    void aMultiGetSeesOwnWritesAndConflictsLikeItsGets() throws IOException {
+        List<byte[]> keys = List.of(key("y"), key("z"), key("x"), key("y"));
+        second.put(key("x"), value(11));
+        first.put(key("z"), value(30));
+
+        assertThat(store.getAll(keys)).containsExactly(value(20), null, value(10), value(20));
+        assertThat(second.getAll(keys)).containsExactly(value(20), null, value(11), value(20));
+        assertThat(second.getAll(List.of())).isEmpty();
+
+        onlyTheFirstCommits("x=10", "y=20", "z=30");
+    }
+
+    @Test
+    void aKeptTtlDoesNotChange() throws IOException {
+        store.put(key("x"), value(10), Duration.ofHours(1));
+        Duration before =
+                Objects.requireNonNull(store.find(key("x"))).timeToLive().orElseThrow();
+
+        store.runInTransaction(transaction -> {
+            for (String name : List.of("x", "y", "z", "x")) {
+                transaction.get(key(name));
+                transaction.putKeepingTtl(key(name), value(1));
+            }
+        });
+
+        assertThat(entries(store)).containsExactly("x=1", "y=1", "z=1");
+        assertThat(Objects.requireNonNull(store.find(key("x"))).timeToLive().orElseThrow())
+                .isBetween(Duration.ofMinutes(50), before);
+        assertThat(Objects.requireNonNull(store.find(key("y"))).timeToLive()).isEmpty();
+        assertThat(Objects.requireNonNull(store.find(key("z"))).timeToLive()).isEmpty();
+    }
+
+    @Test
+    void simultaneousIncrementsTakeTwoAttemptsOnAverage() throws Exception {
+        int increments = Sample.of(50, 1_000);
+        AtomicInteger attempts = new AtomicInteger();
+        Callable<?> call = () -> store.transact(TIMEOUT, transaction -> {
+            attempts.incrementAndGet();
+            return increment(transaction);
+        });
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<?> each : Stream.generate(() -> threads.submit(call))
+                    .limit(increments)
+                    .toList()) {
+                each.get();
+            }
+        }
+
+        assertThat(get(store, "x")).isEqualTo(10 + increments);
+        // A failover, or a pause that outlasts a turn, causes a few more.
+        assertThat(attempts).hasValueLessThanOrEqualTo(2 * increments + increments / 5);
     }
 
     private void onlyTheFirstCommits(String... expectedEntries) throws IOException {
