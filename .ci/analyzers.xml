@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Not a module. .ci/analyze resolves the class path of the linter and the null checker from it. -->
+<!-- Not a module. .ci/analyze resolves the class path of the linter and the null checker from it, and .ci/form runs Checkstyle. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -22,4 +22,29 @@
       <version>${nullaway.version}</version>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <version>3.6.0</version>
+        <configuration>
+          <configLocation>${project.basedir}/checkstyle.xml</configLocation>
+          <sourceDirectories>
+            <sourceDirectory>${project.basedir}/..</sourceDirectory>
+          </sourceDirectories>
+          <includes>*/src/**/*.java,*/*/src/**/*.java,docs/**/*.md</includes>
+          <!-- Learners' copies, and pages that programs write. -->
+          <excludes>learn/**,docs/benchmarks/**</excludes>
+        </configuration>
+        <dependencies>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <version>14.6.0</version>
+          </dependency>
+        </dependencies>
+      </plugin>
+    </plugins>
+  </build>
 </project>

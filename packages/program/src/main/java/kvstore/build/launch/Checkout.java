@@ -28,7 +28,7 @@ record Checkout(Path root) {
     static final List<String> JARS = List.of("kv-tools.jar", "kv-libraries.jar", "kv-course.jar", "kv.jar");
 
     private static final Pattern NOT_OUR_CODE =
-            Pattern.compile("(integration-tests|packages)(/.*)?|client|embedded|kafka-streams");
+            Pattern.compile("(integration-tests|packages)(/.*)?|store/api|client|embedded|kafka-streams");
 
     /** Matches the files that editors and file managers create. */
     private static final Pattern NOT_AN_INPUT = Pattern.compile("[.#].*|.*~|Thumbs\\.db|desktop\\.ini");
