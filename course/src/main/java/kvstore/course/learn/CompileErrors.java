@@ -32,7 +32,12 @@ final class CompileErrors {
             "java.nio.file",
             "java.time",
             "kvstore",
+            "kvstore.base",
+            "kvstore.clock",
+            "kvstore.files",
+            "kvstore.internal",
             "kvstore.io",
+            "kvstore.io.internal",
             "kvstore.simple");
 
     private CompileErrors() {}

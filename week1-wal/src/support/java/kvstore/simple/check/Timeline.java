@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kvstore.io.sim.DiskOperation;
 import kvstore.io.sim.OperationText;
@@ -18,6 +19,7 @@ final class Timeline {
     private static final int SHOWN_OPERATIONS = 8;
 
     private static final int SHOWN_FILES = 8;
+    private static final int SHORT_HISTORY_LINES = 25;
 
     private final SimulatedDisk disk;
     private final Earlier earlier;
@@ -110,6 +112,30 @@ final class Timeline {
             }
         }
         return lines;
+    }
+
+    /** Shortens a long history to the writes of one key. The others are counted, because they fill the memtable. */
+    static List<String> focusedOn(byte[] key, List<String> lines) {
+        if (lines.size() <= SHORT_HISTORY_LINES) {
+            return lines;
+        }
+        Pattern other = Pattern.compile("  write\\((?!.*[\\[ ]" + Pattern.quote(Step.shownKey(key)) + "(=| deleted))");
+        List<String> focused = new ArrayList<>();
+        int omitted = 0;
+        for (int i = 0; i < lines.size(); i++) {
+            // A write whose disk operations follow stays, as their heading.
+            boolean isHeading = i + 1 == lines.size() || lines.get(i + 1).startsWith("   ");
+            if (!isHeading && other.matcher(lines.get(i)).lookingAt()) {
+                omitted++;
+                continue;
+            }
+            if (omitted > 0) {
+                focused.add("  (" + omitted + (omitted == 1 ? " write" : " writes") + " of other keys)");
+                omitted = 0;
+            }
+            focused.add(lines.get(i));
+        }
+        return focused;
     }
 
     private static String text(DiskOperation operation) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -216,7 +217,7 @@ final class Trial {
                             text.get(),
                             Step.shownValue(expected),
                             Step.shownValue(value),
-                            cause(value == null ? List.of() : List.of(new KeyValue(key, value))));
+                            value == null ? List.of() : List.of(new KeyValue(key, value)));
                 }
             });
         }
@@ -233,7 +234,7 @@ final class Trial {
                         "the start of scan(" + Step.shownKey(from) + ")",
                         Step.shown(expected),
                         Step.shown(actual),
-                        cause(actual));
+                        actual);
             }
         }
     }
@@ -261,35 +262,35 @@ final class Trial {
                     "a full scan" + (at == 0 ? "" : ", after " + at + " correct " + (at == 1 ? "entry," : "entries,")),
                     Step.shown(oldest.subList(at, oldest.size())),
                     Step.shown(actual.subList(at, actual.size())),
-                    cause(actual));
+                    actual);
         }
         String newest = Step.shown(states.get(states.size() - 1).values());
         String between = states.size() - visible > 2 ? "\n  or the contents after a batch between these" : "";
         return mismatch(
-                "a full scan", Step.shown(oldest) + "\n        or: " + newest + between, Step.shown(actual), "");
+                "a full scan", Step.shown(oldest) + "\n        or: " + newest + between, Step.shown(actual), List.of());
     }
 
-    /** Explains the first entry of a read that was right at an earlier time. Empty if there is none. */
-    private String cause(List<KeyValue> actual) {
-        for (KeyValue entry : actual) {
-            KeyValue current = states.get(visible).get(entry.key());
-            if (!entry.equals(current)
-                    && states.subList(0, visible).stream().anyMatch(state -> entry.equals(state.get(entry.key())))) {
-                return "\n     cause: " + Step.shown(entry)
-                        + (current == null
-                                ? " was deleted, and is back. A read has passed its tombstone, or the tombstone was"
-                                        + " dropped while this value remained."
-                                : " was overwritten, and is back. A read or a merge has preferred the older entry,"
-                                        + " or the newer one was lost.");
-            }
-        }
-        return "";
-    }
-
-    private Violation mismatch(String read, String expected, String actual, String cause) {
+    /** @param found the entries that the read returned. If one was right at an earlier time, it is named as the cause. */
+    private Violation mismatch(String read, String expected, String actual, List<KeyValue> found) {
         String hidden = expected.contains(actual) ? ", with other bytes inside a key or a value" : "";
-        return violation(
-                read + " is wrong\n  expected: " + expected + "\n   but was: " + actual + hidden + cause, null);
+        String verdict = read + " is wrong\n  expected: " + expected + "\n   but was: " + actual + hidden;
+        Optional<KeyValue> outdated = found.stream().filter(this::isOutdated).findFirst();
+        if (outdated.isEmpty()) {
+            return violation(verdict, null);
+        }
+        byte[] key = outdated.get().key();
+        String cause = states.get(visible).containsKey(key)
+                ? " was overwritten, and is back. A read or a merge has preferred the older entry, or the newer one was lost."
+                : " was deleted, and is back. A read has passed its tombstone, or the tombstone was dropped while this value remained.";
+        return new Violation(
+                verdict + "\n     cause: " + Step.shown(outdated.get()) + cause + "\nHistory:\n"
+                        + String.join("\n", Timeline.focusedOn(key, timeline.lines())),
+                null);
+    }
+
+    private boolean isOutdated(KeyValue entry) {
+        return !entry.equals(states.get(visible).get(entry.key()))
+                && states.subList(0, visible).stream().anyMatch(state -> entry.equals(state.get(entry.key())));
     }
 
     private void call(String text, Action action) throws IOException {
