@@ -11,7 +11,7 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.course.learn.BugTest;
-import kvstore.course.learn.Verdict;
+import kvstore.course.learn.TestResult;
 import kvstore.lab.bugs.Bug;
 import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.BugText;
@@ -64,7 +64,7 @@ final class BugOptions {
         SourceTree tree = SourceTree.find();
         print(context, BugText.introduction(bug, new BugInjector(tree)));
         context.out().println("");
-        Optional<Verdict> found = BugTest.run(bug, tree);
+        Optional<TestResult> found = BugTest.run(bug, tree);
         print(context, List.of("test " + bug.finder()));
         if (found.isEmpty()) {
             print(context, List.of("  is green, and has not found the bug"));

@@ -32,7 +32,8 @@ final class Authorship {
         Map<String, String> latest = latest(copy);
         StringBuilder lines = new StringBuilder();
         for (Task task : exercises.tasks()) {
-            if (!Event.STUB.word().equals(latest.get(task.name())) && copy.isOpen(task, exercises.solution(task))) {
+            if (!Event.STUB.word().equals(latest.get(task.name()))
+                    && copy.state(exercises).isOpen(task)) {
                 lines.append(line(task, Event.STUB));
             }
         }

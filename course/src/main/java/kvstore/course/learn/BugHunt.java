@@ -33,7 +33,7 @@ final class BugHunt {
      *
      * @param killer the first test that failed with the bug; empty if the bug survived
      */
-    record Fate(HiddenBug bug, Optional<Verdict> killer) {}
+    record Fate(HiddenBug bug, Optional<TestResult> killer) {}
 
     /**
      * The result of a hunt.
@@ -41,7 +41,7 @@ final class BugHunt {
      * @param errors compiler errors; if there are any, no test was run
      * @param sound the verdicts without a bug; if any is a failure, no bug was planted
      */
-    record Result(List<String> errors, List<Verdict> sound, List<Fate> fates) {}
+    record Result(List<String> errors, List<TestResult> sound, List<Fate> fates) {}
 
     /** @param doing receives progress updates */
     Result hunt(List<HiddenBug> bugs, ProgressListener doing) throws IOException, InterruptedException {
@@ -57,9 +57,9 @@ final class BugHunt {
         classPath.add(0, compiled);
         classPath.addAll(origins.directories("src/test/resources"));
         doing.now("without a bug…");
-        List<Verdict> sound = run(classPath);
+        List<TestResult> sound = run(classPath);
         List<Fate> fates = new ArrayList<>();
-        if (!sound.isEmpty() && sound.stream().noneMatch(Verdict::isRed)) {
+        if (!sound.isEmpty() && sound.stream().noneMatch(TestResult::isRed)) {
             for (HiddenBug bug : bugs) {
                 doing.now((fates.size() + 1) + " of " + bugs.size() + ": " + bug.name());
                 fates.add(new Fate(bug, killer(bug, classPath)));
@@ -68,12 +68,12 @@ final class BugHunt {
         return new Result(List.of(), sound, fates);
     }
 
-    private Optional<Verdict> killer(HiddenBug bug, List<Path> classPath) throws IOException, InterruptedException {
+    private Optional<TestResult> killer(HiddenBug bug, List<Path> classPath) throws IOException, InterruptedException {
         List<Path> withBug = BuggyClasses.before(classPath, bug.mistake(), tree, temporary);
-        return run(withBug).stream().filter(Verdict::isRed).findFirst();
+        return run(withBug).stream().filter(TestResult::isRed).findFirst();
     }
 
-    private List<Verdict> run(List<Path> classPath) throws IOException, InterruptedException {
+    private List<TestResult> run(List<Path> classPath) throws IOException, InterruptedException {
         return new TestRun(classPath, ours(), LIMIT).of(tests.classes(), verdict -> {});
     }
 

@@ -54,7 +54,7 @@ final class BugHuntText {
         }
         List<String> lines = new ArrayList<>();
         lines.add("Your tests fail on our sources, which have none of these bugs, so no bug was planted:");
-        for (Verdict verdict : result.sound()) {
+        for (TestResult verdict : result.sound()) {
             if (verdict.isRed()) {
                 lines.add("  " + verdict.test());
                 verdict.text()

@@ -18,7 +18,7 @@ public final class BugTest {
     private BugTest() {}
 
     /** Returns the failing verdict, or empty if the test passes and therefore missed the bug. */
-    public static Optional<Verdict> run(TestedBug bug, SourceTree tree) throws IOException, InterruptedException {
+    public static Optional<TestResult> run(TestedBug bug, SourceTree tree) throws IOException, InterruptedException {
         Path module = tree.root().resolve(bug.testModule());
         Path tests = module.resolve("src/test/java");
         String testClass = bug.test().substring(0, bug.test().indexOf('#'));
@@ -40,7 +40,7 @@ public final class BugTest {
             List<Path> withBug = BuggyClasses.before(classPath, bug, tree, scratch.path());
             return new TestRun(withBug, module, LIMIT)
                     .of(List.of(bug.test()), verdict -> {}).stream()
-                            .filter(Verdict::isRed)
+                            .filter(TestResult::isRed)
                             .findFirst();
         }
     }

@@ -46,14 +46,14 @@ final class Check {
      *
      * @param failure the first test method that did not pass
      */
-    record FinalResult(FinalTest test, Optional<Verdict> failure) {
+    record FinalResult(FinalTest test, Optional<TestResult> failure) {
         /** Evaluates the verdicts. A test method that was skipped or not found has not passed. */
-        static FinalResult of(FinalTest test, List<Verdict> verdicts) {
-            Optional<Verdict> failure = test.tests().stream()
+        static FinalResult of(FinalTest test, List<TestResult> verdicts) {
+            Optional<TestResult> failure = test.tests().stream()
                     .map(name -> verdicts.stream()
                             .filter(verdict -> verdict.test().equals(name))
                             .findFirst()
-                            .orElse(new Verdict(name, Verdict.Outcome.SKIPPED, Progress.MISSING)))
+                            .orElse(new TestResult(name, TestResult.Outcome.SKIPPED, Progress.MISSING)))
                     .filter(verdict -> !verdict.isGreen())
                     .findFirst();
             return new FinalResult(test, failure);
@@ -70,7 +70,7 @@ final class Check {
     Result all() throws IOException, InterruptedException {
         List<Task> tasks = new ArrayList<>();
         for (Task task : exercises.tasks(track)) {
-            if (!task.deeper() || !copy.has(task.name(), exercises.solution(task))) {
+            if (!task.deeper() || !copy.state(exercises).hasReference(task)) {
                 tasks.add(task);
             }
         }
@@ -80,14 +80,14 @@ final class Check {
     /** Selects whole classes where the track owns them, to detect regressions outside the exercises. */
     private List<String> testsOf(List<Task> tasks) throws IOException {
         if (exercises.week().engine().isEmpty()) {
-            return WorkingCopy.testClassesOf(exercises.tasks(track));
+            return CopyTests.classesOf(exercises.tasks(track));
         }
         Stream<String> listed = tasks.stream().flatMap(task -> task.tests().stream());
         if (track != Track.TUNED) {
             return listed.toList();
         }
         return Stream.concat(
-                        copy.testClasses().stream().filter(track::isInEngine),
+                        copy.tests().classes().stream().filter(track::isInEngine),
                         listed.filter(test -> !track.isInEngine(test)))
                 .toList();
     }
@@ -105,13 +105,14 @@ final class Check {
             EngineBuild.Result base = earlier.compile();
             List<String> errors = base.errors().isEmpty() ? compile(base.classes(), classes.path()) : base.errors();
             if (errors.isEmpty() && tasks.stream().allMatch(Task::isDebugging)) {
-                errors = replaceStubs(tasks, copy.testRun(classes.path()).shadowedBy(base.classes()), classes.path());
+                errors = replaceStubs(
+                        tasks, copy.build().testRun(classes.path()).shadowedBy(base.classes()), classes.path());
             }
             if (!errors.isEmpty()) {
                 return new Result(
                         errors, new Progress(tasks, List.of()), Optional.empty(), Optional.empty(), List.of());
             }
-            TestRun run = copy.testRun(classes.path());
+            TestRun run = copy.build().testRun(classes.path());
             Progress progress = track == Track.OWN
                     ? inStages(tasks, run.shadowedBy(base.classes()), listener)
                     : new Progress(tasks, run.shadowedBy(base.classes()).of(tests, listener));
@@ -119,7 +120,7 @@ final class Check {
                 return diagnose(run, base.classes(), progress, Optional.empty());
             }
             TestRun finalRun = run.with(finalTest.get().properties());
-            List<Verdict> verdicts =
+            List<TestResult> verdicts =
                     finalRun.shadowedBy(base.classes()).of(finalTest.get().tests(), listener);
             return diagnose(finalRun, base.classes(), progress, Optional.of(FinalResult.of(finalTest.get(), verdicts)));
         }
@@ -128,7 +129,7 @@ final class Check {
     /** Stops at the first stage that fails, because the later ones are slower and would fail for the same reason. */
     private static Progress inStages(List<Task> tasks, TestRun run, TestProgress listener)
             throws IOException, InterruptedException {
-        List<Verdict> verdicts = new ArrayList<>();
+        List<TestResult> verdicts = new ArrayList<>();
         for (Task stage : tasks.stream().flatMap(task -> task.parts().stream()).toList()) {
             verdicts.addAll(run.of(stage.tests(), listener));
             if (!new Progress(tasks, verdicts).isDone(stage)) {
@@ -141,11 +142,11 @@ final class Check {
     /** Compiles the main path on its own, so that it does not depend on the state of the tuned engine. */
     private List<String> compile(List<Path> base, Path into) throws IOException {
         if (track == Track.TUNED && exercises.week().engine().isPresent()) {
-            return copy.compileAll(file -> !Track.isOwn(file), base, into);
+            return copy.build().compileAll(file -> !Track.isOwn(file), base, into);
         }
         List<String> tests = new ArrayList<>(testsOf(exercises.tasks(track)));
         exercises.finalTest(track).ifPresent(test -> tests.addAll(test.tests()));
-        return copy.compile(tests, base, into);
+        return copy.build().compile(tests, base, into);
     }
 
     /**
@@ -157,7 +158,7 @@ final class Check {
             return List.of();
         }
         Set<String> files = new TreeSet<>();
-        for (String unwritten : copy.unwritten(exercises, track)) {
+        for (String unwritten : copy.state(exercises).unwritten(track)) {
             exercises.tasks(track).stream()
                     .filter(task -> task.name().equals(unwritten))
                     .forEach(task -> files.addAll(exercises.files(task)));
@@ -175,7 +176,7 @@ final class Check {
      */
     private Result diagnose(TestRun run, List<Path> base, Progress progress, Optional<FinalResult> finalResult)
             throws IOException, InterruptedException {
-        Optional<Verdict> first = finalResult
+        Optional<TestResult> first = finalResult
                 .flatMap(FinalResult::failure)
                 .or(() -> progress.next().flatMap(progress::firstBroken).flatMap(progress::verdict));
         if (first.isPresent()) {
@@ -183,12 +184,12 @@ final class Check {
         }
         Optional<String> failed = first.filter(
                         verdict -> !verdict.isInconclusive() && !verdict.text().contains(Task.NOT_DONE))
-                .map(Verdict::test);
+                .map(TestResult::test);
         Optional<Task> culprit = Optional.empty();
         if (failed.isPresent() && track != Track.OWN) {
             doing.now("locating the mistake…");
             if (!base.isEmpty()
-                    && run.of(List.of(failed.get()), verdict -> {}).stream().anyMatch(Verdict::isGreen)) {
+                    && run.of(List.of(failed.get()), verdict -> {}).stream().anyMatch(TestResult::isGreen)) {
                 return new Result(List.of(), progress, finalResult, culprit, earlier.ownWeeks());
             }
             culprit = new FaultLocator(exercises, copy, track, run.shadowedBy(base), failed.get())

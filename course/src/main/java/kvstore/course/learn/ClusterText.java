@@ -33,7 +33,7 @@ final class ClusterText {
 
     List<String> lines(Check.Result result) throws IOException {
         if (result.finalResult().isPresent()) {
-            Optional<Verdict> failure =
+            Optional<TestResult> failure =
                     result.finalResult().get().failure().filter(verdict -> !verdict.isInconclusive());
             boolean isMistake = failure.isPresent() && !failure.get().text().contains(Task.NOT_DONE);
             return isMistake
@@ -49,8 +49,9 @@ final class ClusterText {
         }
         if (next.isPresent()) {
             String test = progress.firstBroken(next.get()).orElseThrow();
-            Optional<Rule> rule = copy.ruleOfTest(test);
-            boolean begun = !progress.failure(test).contains(Task.NOT_DONE) && !copy.isUnchanged(exercises, next.get());
+            Optional<Rule> rule = copy.tests().ruleOf(test);
+            boolean begun = !progress.failure(test).contains(Task.NOT_DONE)
+                    && !copy.state(exercises).isUnchanged(next.get());
             return begun && !progress.isUndecided(next.get()) && rule.isPresent()
                     ? simulated(
                             StudentNodes.of(exercises, copy),

@@ -122,7 +122,8 @@ final class CopyUpdate {
         Origins origins = exercises.origins();
         List<String> store = origins.names(Origins.Kind.COUNTERPART);
         boolean hasStore = store.stream().anyMatch(files::exists);
-        boolean needsStore = exercises.hasSecondTrack() ? copy.hasTrack(exercises, week.trackOnRequest()) : hasStore;
+        boolean needsStore =
+                exercises.hasSecondTrack() ? copy.state(exercises).hasTrack(week.trackOnRequest()) : hasStore;
         if (!needsStore && requested == week.trackOnRequest() && exercises.hasSecondTrack()) {
             FirstTest.writeTo(copy.module(), week);
             needsStore = true;
@@ -134,7 +135,8 @@ final class CopyUpdate {
         if (week.hasNodes() && RaftCopy.hasWholeModule(copy)) {
             origins.names().stream().filter(name -> !Track.isOwn(name)).forEach(needed::add);
         }
-        if (exercises.ownTask().isPresent() && (requested == Track.OWN || copy.hasTrack(exercises, Track.OWN))) {
+        if (exercises.ownTask().isPresent()
+                && (requested == Track.OWN || copy.state(exercises).hasTrack(Track.OWN))) {
             origins.names(Origins.Kind.WEEK).stream().filter(Track::isOwn).forEach(needed::add);
         }
         if (needsStore || hasStore || CopyPom.beganWithStore(first.files().getOrDefault(week.pom(), ""))) {

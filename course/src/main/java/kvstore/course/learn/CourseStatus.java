@@ -77,22 +77,22 @@ public final class CourseStatus {
         Week week = exercises.week();
         WorkingCopy copy = CopyUpdate.preview(exercises, directory(week));
         notePending(week, copy);
-        Track first = copy.firstTrack(exercises);
+        Track first = copy.state(exercises).firstTrack();
         List<Task> stubs = new ArrayList<>();
         List<String> ours = new ArrayList<>();
         boolean hasOwn = false;
         for (Task task : exercises.tasks()) {
-            WorkingCopy.State state = copy.stateOf(exercises, task);
-            hasOwn |= state == WorkingCopy.State.OWN && copy.hasTrack(exercises, task.track());
-            if (state == WorkingCopy.State.STUB) {
+            CopyState.State state = copy.state(exercises).of(task);
+            hasOwn |= state == CopyState.State.OWN && copy.state(exercises).hasTrack(task.track());
+            if (state == CopyState.State.STUB) {
                 stubs.add(task);
-            } else if (state == WorkingCopy.State.REFERENCE && !task.deeper()) {
+            } else if (state == CopyState.State.REFERENCE && !task.deeper()) {
                 ours.add(task.name());
             }
         }
         Optional<Task> open =
                 stubs.stream().filter(task -> task.track() == first).findFirst();
-        boolean passed = copy.hasPassed();
+        boolean passed = copy.passRecord().isCurrent();
         String row =
                 (first == Track.PROJECT ? "final project " : "") + count(exercises.required(first), stubs) + " written";
         if (open.isEmpty()) {
@@ -100,7 +100,7 @@ public final class CourseStatus {
         }
         if (week.storeTrack() == Track.PROJECT && first == Track.MAIN) {
             row += "; final project " + count(exercises.required(Track.PROJECT), stubs);
-        } else if (copy.hasStarted(exercises, week.trackOnRequest())) {
+        } else if (copy.state(exercises).hasStarted(week.trackOnRequest())) {
             row += "; deeper track " + count(exercises.required(week.trackOnRequest()), stubs);
         }
         Optional<OwnDesign> design = OwnDesign.writtenIn(exercises, copy);
@@ -118,7 +118,9 @@ public final class CourseStatus {
             return List.of();
         }
         Optional<Task> own = exercises.ownTask();
-        if (own.isPresent() && copy.hasTrack(exercises, Track.OWN) && !copy.hasStarted(exercises, Track.MAIN)) {
+        if (own.isPresent()
+                && copy.state(exercises).hasTrack(Track.OWN)
+                && !copy.state(exercises).hasStarted(Track.MAIN)) {
             return List.of("Next: " + command("check", week, " " + own.get().name()));
         }
         if (open.isEmpty() && passed) {

@@ -47,7 +47,7 @@ record EarlierWeek(Week week, Optional<WorkingCopy> own, String choice, String d
         WorkingCopy own = later.files().isPreview()
                 ? CopyUpdate.preview(exercises, directory)
                 : CopyUpdate.open(exercises, directory, updates);
-        List<String> unwritten = own.unwritten(exercises, track);
+        List<String> unwritten = own.state(exercises).unwritten(track);
         return unwritten.isEmpty()
                 ? new EarlierWeek(week, Optional.of(own), "your code", ", from " + own.named())
                 : reference(week, "your " + unwritten.get(0) + " is not written yet");
@@ -72,7 +72,7 @@ record EarlierWeek(Week week, Optional<WorkingCopy> own, String choice, String d
         }
         EarlierWeek week7 = of(Week.WEEK7, Track.MAIN, copy, updates);
         if (week7.own.isPresent()) {
-            List<String> unmarked = week7.own.get().withoutMarkers(week8);
+            List<String> unmarked = week7.own.get().state(week8).withoutMarkers();
             if (!unmarked.isEmpty()) {
                 return reference(
                         Week.WEEK7,

@@ -91,7 +91,7 @@ final class EngineBuild {
     /** Leaves out the files of the current week's unwritten exercises, so that the reference classes run instead. */
     void omitUnwritten() throws IOException {
         for (Task task : exercises.tasks(track)) {
-            if (copy.stateOf(exercises, task) == WorkingCopy.State.STUB) {
+            if (copy.state(exercises).of(task) == CopyState.State.STUB) {
                 exercises.files(task).forEach(file -> sources.values().remove(copy.file(file)));
             }
         }

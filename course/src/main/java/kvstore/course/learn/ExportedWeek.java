@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * @param copy the source of the week's code; for week 7, this is week 8's copy if that is exported
  * @param states the state of each exercise of the main path, in course order
  */
-record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy.State> states) {
+record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.State> states) {
     /** Returns the started weeks that contribute to the store, in order. A passed own design replaces an unfinished one. */
     static List<ExportedWeek> in(Path parent, Path root, Consumer<String> notes) throws IOException {
         Map<Week, ExportedWeek> weeks = new EnumMap<>(Week.class);
@@ -26,9 +26,9 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy
             if (WorkingCopy.exists(directory, week)) {
                 Exercises exercises = Exercises.of(week, root);
                 WorkingCopy copy = CopyUpdate.open(exercises, directory, notes);
-                Map<Task, WorkingCopy.State> states = new LinkedHashMap<>();
+                Map<Task, CopyState.State> states = new LinkedHashMap<>();
                 for (Task task : exercises.tasks(week.storeTrack())) {
-                    states.put(task, copy.stateOf(exercises, task));
+                    states.put(task, copy.state(exercises).of(task));
                 }
                 ExportedWeek started = new ExportedWeek(exercises, copy, states);
                 if (started.isWritten()
@@ -74,7 +74,7 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy
     }
 
     private boolean isStub(Task task) {
-        return states.get(task) == WorkingCopy.State.STUB;
+        return states.get(task) == CopyState.State.STUB;
     }
 
     /** A Raft node needs the code of both its weeks. Week 10 also works without one. */

@@ -36,8 +36,7 @@ final class FaultLocator {
         this.run = run;
         this.test = test;
         for (Task task : exercises.tasks(track)) {
-            List<Solution> reference = exercises.solution(task);
-            if (!copy.isOpen(task, reference) && !copy.has(task.name(), reference)) {
+            if (!copy.state(exercises).isOpen(task) && !copy.state(exercises).hasReference(task)) {
                 written.add(task);
             }
         }
@@ -54,21 +53,23 @@ final class FaultLocator {
                 owner.map(Task::exercise).map(exercises::named).stream().toList();
         List<Task> suspects =
                 written.stream().filter(task -> !first.contains(task)).toList();
-        if (suspects.isEmpty() || !copy.withoutMarkers(exercises).isEmpty() || probe(first) != Verdict.Outcome.GREEN) {
+        if (suspects.isEmpty()
+                || !copy.state(exercises).withoutMarkers().isEmpty()
+                || probe(first) != TestResult.Outcome.GREEN) {
             return Optional.empty();
         }
         while (suspects.size() > 1) {
             int middle = suspects.size() / 2;
             List<Task> earlier = suspects.subList(0, middle);
-            suspects = probe(earlier) == Verdict.Outcome.RED ? earlier : suspects.subList(middle, suspects.size());
+            suspects = probe(earlier) == TestResult.Outcome.RED ? earlier : suspects.subList(middle, suspects.size());
         }
-        return probe(suspects) == Verdict.Outcome.RED ? Optional.of(stageOf(suspects.get(0))) : Optional.empty();
+        return probe(suspects) == TestResult.Outcome.RED ? Optional.of(stageOf(suspects.get(0))) : Optional.empty();
     }
 
     /** Returns the stage whose methods alone make the test fail, or else the whole exercise. */
     private Task stageOf(Task exercise) throws IOException, InterruptedException {
         for (Task stage : exercise.stages()) {
-            if (!stage.methods().isEmpty() && probe(List.of(stage)) == Verdict.Outcome.RED) {
+            if (!stage.methods().isEmpty() && probe(List.of(stage)) == TestResult.Outcome.RED) {
                 return stage;
             }
         }
@@ -78,7 +79,7 @@ final class FaultLocator {
     /**
      * Runs the test with the student's code for {@code kept} only. Returns {@code SKIPPED} if that does not compile.
      */
-    private Verdict.Outcome probe(List<Task> kept) throws IOException, InterruptedException {
+    private TestResult.Outcome probe(List<Task> kept) throws IOException, InterruptedException {
         try (ScratchDirectory scratch = Compilation.scratch()) {
             List<Path> sources = new ArrayList<>();
             for (Map.Entry<String, String> file : sourcesKeeping(kept).entrySet()) {
@@ -90,15 +91,15 @@ final class FaultLocator {
             if (!sources.isEmpty()
                     && !Compilation.compile(sources, run.classPath(), classes, scratch.path())
                             .isEmpty()) {
-                return Verdict.Outcome.SKIPPED;
+                return TestResult.Outcome.SKIPPED;
             }
             List<Path> classPath = new ArrayList<>(List.of(classes));
             classPath.addAll(run.classPath());
             return new TestRun(classPath, run.workingDirectory(), PROBE_TIMEOUT, run.properties())
                     .of(List.of(test), verdict -> {}).stream()
-                            .map(Verdict::outcome)
+                            .map(TestResult::outcome)
                             .findFirst()
-                            .orElse(Verdict.Outcome.SKIPPED);
+                            .orElse(TestResult.Outcome.SKIPPED);
         }
     }
 

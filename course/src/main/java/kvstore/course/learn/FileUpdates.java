@@ -114,7 +114,7 @@ final class FileUpdates {
             return false;
         }
         return bases.addedLater(given).containsKey(name)
-                && copy.unwritten(exercises, older).isEmpty();
+                && copy.state(exercises).unwritten(older).isEmpty();
     }
 
     /**
@@ -127,7 +127,7 @@ final class FileUpdates {
                 || !bases.addedLater(given).containsKey(name)) {
             return false;
         }
-        List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
+        List<String> unwritten = copy.state(exercises).unwritten(Track.MAIN);
         return exercises.required(Track.MAIN).stream()
                 .dropWhile(task -> !exercises.files(task).contains(name))
                 .filter(task -> !task.startsWithProgram())

@@ -24,7 +24,7 @@ final class GitFiles {
             "/" + MergeBases.FILE + " merge=union -diff",
             "/" + Inheritance.FILE + " merge=union",
             "/" + Authorship.FILE + " merge=union",
-            "/" + WorkingCopy.PASSED + " merge=union");
+            "/" + PassRecord.FILE + " merge=union");
 
     private GitFiles() {}
 
@@ -36,7 +36,7 @@ final class GitFiles {
         files.addLines(".gitattributes", ATTRIBUTES);
         // Created early, so that Git tracks them before they change, and no later commit adds or deletes them.
         files.append(MergeBases.FILE, "");
-        files.append(WorkingCopy.PASSED, "");
+        files.append(PassRecord.FILE, "");
     }
 
     /** Returns whether a directory has only what remains of a copy after switching to a commit without it. */

@@ -77,8 +77,9 @@ public final class Learning {
         new Starter(exercises, root, true).writeTo(directory, Track.MAIN);
         WorkingCopy copy = WorkingCopy.in(directory, week, root);
         List<String> lines = new ArrayList<>();
-        lines.add(copy.unwrittenMethods(exercises.coreFiles(Track.MAIN)).size() + " methods of " + week
-                + " are left to write, in these files:");
+        lines.add(copy.state(exercises)
+                        .unwrittenMethods(exercises.coreFiles(Track.MAIN))
+                        .size() + " methods of " + week + " are left to write, in these files:");
         exercises.coreFiles(Track.MAIN).forEach(file -> lines.add("  " + copy.shown(file)));
         lines.add(openInEditor(directory));
         lines.add(keepWithGit(directory));
@@ -98,7 +99,8 @@ public final class Learning {
     public List<String> start(String name, Path directory) throws IOException {
         Task task = exercises.named(name);
         List<String> lines = new ArrayList<>();
-        boolean hadTrack = WorkingCopy.in(directory, week, root).hasTrack(exercises, task.track());
+        boolean hadTrack =
+                WorkingCopy.in(directory, week, root).state(exercises).hasTrack(task.track());
         WorkingCopy copy = CopyUpdate.open(exercises, directory, task.track(), lines::add);
         if (hadTrack || task.deeper()) {
             lines.addAll(new SolutionInserter(exercises, copy).taken(task));
@@ -138,7 +140,7 @@ public final class Learning {
     }
 
     private boolean isComparable(Task exercise, WorkingCopy copy) throws IOException {
-        return exercise.track() != Track.OWN && copy.stateOf(exercises, exercise) == WorkingCopy.State.OWN;
+        return exercise.track() != Track.OWN && copy.state(exercises).of(exercise) == CopyState.State.OWN;
     }
 
     /** Returns the last lines after the main path, which say where the course continues. */
@@ -183,14 +185,16 @@ public final class Learning {
                 break;
             }
         }
-        if (track == Track.MAIN && !copy.hasStarted(exercises, Track.OWN)) {
+        if (track == Track.MAIN && !copy.state(exercises).hasStarted(Track.OWN)) {
             exercises
                     .ownTask()
                     .ifPresent(task -> lines.add(
                             "Design it yourself, from an empty file: ./kv learn start " + week + " " + task.name()));
         }
         Track other = track == week.storeTrack() ? week.trackOnRequest() : week.storeTrack();
-        if (track != Track.TUNED && exercises.hasSecondTrack() && !copy.hasStarted(exercises, other)) {
+        if (track != Track.TUNED
+                && exercises.hasSecondTrack()
+                && !copy.state(exercises).hasStarted(other)) {
             lines.add((other == Track.PROJECT ? "Final project" : week.secondTitle()) + ": ./kv learn check " + week
                     + " " + exercises.required(other).get(0).name());
         }
@@ -224,16 +228,16 @@ public final class Learning {
         WorkingCopy copy =
                 CopyUpdate.open(exercises, directory, asked == null ? week.storeTrack() : asked.track(), lines::add);
         lines.addAll(notes(copy));
-        Track track = asked == null ? copy.firstTrack(exercises) : asked.track();
-        String fingerprint = copy.fingerprint();
+        Track track = asked == null ? copy.state(exercises).firstTrack() : asked.track();
+        String fingerprint = copy.passRecord().fingerprint();
         Report first = checkTrack(copy, track, asked, lines, doing);
         if (asked == null) {
-            copy.recordCheck(fingerprint, first.done());
+            copy.passRecord().write(fingerprint, first.done());
         }
         if (asked != null
                 || track != week.storeTrack()
                 || !first.compiled()
-                || !copy.hasStarted(exercises, week.trackOnRequest())) {
+                || !copy.state(exercises).hasStarted(week.trackOnRequest())) {
             return first;
         }
         lines.addAll(List.of("", week.secondTitle() + ":"));
@@ -281,7 +285,7 @@ public final class Learning {
             return new Report(lines, true, false);
         }
         lines.add("");
-        List<WorkingCopy.Stub> stubs = copy.unwrittenMethods(exercises.coreFiles(track));
+        List<CopyState.Stub> stubs = copy.state(exercises).unwrittenMethods(exercises.coreFiles(track));
         if (asked == null && !stubs.isEmpty()) {
             lines.add("The tests pass, but these methods are not written yet:");
             stubs.forEach(stub -> lines.add("  " + stub.name() + "  " + stub.place()));
@@ -293,12 +297,12 @@ public final class Learning {
 
     private List<String> notes(WorkingCopy copy) throws IOException {
         List<String> notes = new ArrayList<>();
-        for (String file : copy.changedTests()) {
+        for (String file : copy.tests().changed()) {
             notes.add("Note: " + file
                     + " differs from the repository's version: delete it, and the next check restores it.");
         }
         if (!copy.isSignaturesOnly()) {
-            for (String file : copy.withoutMarkers(exercises)) {
+            for (String file : copy.state(exercises).withoutMarkers()) {
                 notes.add("Note: a marker '// exercise' or '// exercise ends' is missing in " + copy.shown(file)
                         + "; without it, 'kv learn solution --put' does not work there.");
             }
@@ -394,7 +398,7 @@ public final class Learning {
         List<String> inserted = new ArrayList<>();
         List<String> kept = new ArrayList<>();
         for (Task task : exercises.required(week.storeTrack())) {
-            if (copy.stateOf(exercises, task) != WorkingCopy.State.STUB) {
+            if (copy.state(exercises).of(task) != CopyState.State.STUB) {
                 kept.add(task.name());
                 continue;
             }

@@ -17,7 +17,7 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
     /** Returns the design in a copy, once its stub is gone. The commands of its own week then run it. */
     static Optional<OwnDesign> writtenIn(Exercises exercises, WorkingCopy copy) throws IOException {
         Optional<Task> task = exercises.ownTask();
-        return task.isEmpty() || copy.isOpen(task.get(), exercises.solution(task.get()))
+        return task.isEmpty() || copy.state(exercises).isOpen(task.get())
                 ? Optional.empty()
                 : Optional.of(new OwnDesign(exercises.week(), task.get(), copy));
     }

@@ -15,10 +15,10 @@ final class Progress {
     static final String MISSING = "this test is missing in your copy; delete its file, and the next check restores it";
 
     private final List<Task> tasks;
-    private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
+    private final Map<String, TestResult> verdicts = new LinkedHashMap<>();
 
     /** @param tasks the tasks that were checked, in course order */
-    Progress(List<Task> tasks, List<Verdict> verdicts) {
+    Progress(List<Task> tasks, List<TestResult> verdicts) {
         this.tasks = tasks.stream().flatMap(task -> task.parts().stream()).toList();
         verdicts.forEach(verdict -> this.verdicts.put(verdict.test(), verdict));
     }
@@ -40,7 +40,7 @@ final class Progress {
         return next().isEmpty() && brokenBeside(exercises).isEmpty();
     }
 
-    long count(Task task, Verdict.Outcome outcome) {
+    long count(Task task, TestResult.Outcome outcome) {
         return task.tests().stream().filter(test -> has(test, outcome)).count();
     }
 
@@ -48,14 +48,14 @@ final class Progress {
     boolean isUndecided(Task task) {
         return firstBroken(task)
                 .flatMap(this::verdict)
-                .filter(Verdict::isInconclusive)
+                .filter(TestResult::isInconclusive)
                 .isPresent();
     }
 
     /** Returns the first unfinished task. A task that lacks only skipped tests comes last. */
     Optional<Task> next() {
         return tasks.stream()
-                .filter(task -> green(task) + count(task, Verdict.Outcome.SKIPPED)
+                .filter(task -> green(task) + count(task, TestResult.Outcome.SKIPPED)
                         < task.tests().size())
                 .findFirst()
                 .or(() -> tasks.stream().filter(task -> !isDone(task)).findFirst());
@@ -63,13 +63,13 @@ final class Progress {
 
     /** Returns the task's first failed test, or else the first that timed out, or else the first that did not run. */
     Optional<String> firstBroken(Task task) {
-        return Stream.of(Verdict.Outcome.RED, Verdict.Outcome.TIMED_OUT)
+        return Stream.of(TestResult.Outcome.RED, TestResult.Outcome.TIMED_OUT)
                 .flatMap(outcome -> task.tests().stream().filter(test -> has(test, outcome)))
                 .findFirst()
                 .or(() -> task.tests().stream().filter(test -> !isGreen(test)).findFirst());
     }
 
-    Optional<Verdict> verdict(String test) {
+    Optional<TestResult> verdict(String test) {
         return Optional.ofNullable(verdicts.get(test));
     }
 
@@ -82,7 +82,7 @@ final class Progress {
 
     /** Returns the test's failure message. */
     String failure(String test) {
-        Verdict verdict = verdicts.get(test);
+        TestResult verdict = verdicts.get(test);
         return verdict == null ? MISSING : verdict.text();
     }
 
@@ -92,7 +92,7 @@ final class Progress {
         exercises.tasks().forEach(task -> listed.addAll(task.tests()));
         listed.addAll(exercises.finalTests());
         List<String> beside = new ArrayList<>();
-        for (Verdict verdict : verdicts.values()) {
+        for (TestResult verdict : verdicts.values()) {
             if (verdict.isRed() && !listed.contains(verdict.test())) {
                 beside.add(verdict.test());
             }
@@ -100,13 +100,13 @@ final class Progress {
         return beside;
     }
 
-    private boolean has(String test, Verdict.Outcome outcome) {
-        Verdict verdict = verdicts.get(test);
+    private boolean has(String test, TestResult.Outcome outcome) {
+        TestResult verdict = verdicts.get(test);
         return verdict != null && verdict.outcome() == outcome;
     }
 
     private boolean isGreen(String test) {
-        Verdict verdict = verdicts.get(test);
+        TestResult verdict = verdicts.get(test);
         return verdict != null && verdict.isGreen();
     }
 }

@@ -52,8 +52,8 @@ final class ProgressText {
                     progress.green(task),
                     task.tests().size(),
                     task.title()
-                            + remark(task, Verdict.Outcome.TIMED_OUT, "timed out")
-                            + remark(task, Verdict.Outcome.SKIPPED, "not run")));
+                            + remark(task, TestResult.Outcome.TIMED_OUT, "timed out")
+                            + remark(task, TestResult.Outcome.SKIPPED, "not run")));
         }
         if (!progress.budgets().isEmpty()) {
             lines.add("");
@@ -70,7 +70,7 @@ final class ProgressText {
         return lines;
     }
 
-    private String remark(Task task, Verdict.Outcome outcome, String words) {
+    private String remark(Task task, TestResult.Outcome outcome, String words) {
         long count = progress.count(task, outcome);
         return count == 0 ? "" : " (" + count + " " + words + ")";
     }
@@ -109,12 +109,12 @@ final class ProgressText {
 
     /** Returns whether the student has yet to begin a task whose stubs do not throw. */
     private boolean hasOnlyPlaceholders(Task task) throws IOException {
-        return !task.placeholders().isEmpty() && copy.isUnchanged(exercises, task);
+        return !task.placeholders().isEmpty() && copy.state(exercises).isUnchanged(task);
     }
 
     /** Reports a test that timed out or was skipped. It gets no cause and no hint, because the code may be correct. */
-    private List<String> inconclusive(Verdict verdict) throws IOException {
-        if (verdict.outcome() == Verdict.Outcome.SKIPPED) {
+    private List<String> inconclusive(TestResult verdict) throws IOException {
+        if (verdict.outcome() == TestResult.Outcome.SKIPPED) {
             List<String> lines = testResult("Not run: ", verdict);
             lines.addAll(item("note", "A test that was not run says nothing about your code."));
             return lines;
@@ -145,16 +145,16 @@ final class ProgressText {
     private List<String> unwritten(String method, Task task, String test) throws IOException {
         List<String> lines = new ArrayList<>(List.of("Next: " + method + ", which " + task.name() + " needs"));
         lines.add("  read   " + task.place());
-        copy.unwrittenMethods(exercises.coreFiles()).stream()
+        copy.state(exercises).unwrittenMethods(exercises.coreFiles()).stream()
                 .filter(stub -> stub.name().equals(method))
                 .forEach(stub -> lines.add("  write  " + stub.place()));
-        copy.placeOfTest(test).ifPresent(place -> lines.add("  test   " + place));
+        copy.tests().placeOf(test).ifPresent(place -> lines.add("  test   " + place));
         return lines;
     }
 
     private List<String> toBegin(Task task, String test) throws IOException {
         List<String> lines = NextStep.lines(exercises, task, copy);
-        copy.placeOfTest(test).ifPresent(place -> lines.add("  test   " + place));
+        copy.tests().placeOf(test).ifPresent(place -> lines.add("  test   " + place));
         String promise = task.promise() + " (" + task.promise().page() + ")";
         lines.addAll(item("rule", raftRule(test).orElse(promise)));
         return lines;
@@ -162,8 +162,8 @@ final class ProgressText {
 
     /** Shows the failure first, and then the hint for the code that caused it. */
     private List<String> failed(Task task, String test) throws IOException {
-        List<String> lines =
-                firstFailure(progress.verdict(test).orElse(new Verdict(test, Verdict.Outcome.RED, Progress.MISSING)));
+        List<String> lines = firstFailure(
+                progress.verdict(test).orElse(new TestResult(test, TestResult.Outcome.RED, Progress.MISSING)));
         if (!faultyWeeks.isEmpty()) {
             lines.addAll(earlierWeeks());
             return lines;
@@ -196,14 +196,14 @@ final class ProgressText {
                 .orElse(List.of());
     }
 
-    private List<String> firstFailure(Verdict verdict) throws IOException {
+    private List<String> firstFailure(TestResult verdict) throws IOException {
         return testResult("First failing test: ", verdict);
     }
 
-    private List<String> testResult(String heading, Verdict verdict) throws IOException {
+    private List<String> testResult(String heading, TestResult verdict) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(heading + shortName(verdict.test()));
-        copy.placeOfTest(verdict.test()).ifPresent(place -> lines.add("  " + place));
+        copy.tests().placeOf(verdict.test()).ifPresent(place -> lines.add("  " + place));
         // Without a hint that points into the code, the whole history or diagram is the only evidence.
         int maxLines = Track.isOwn(verdict.test()) || verdict.text().contains("\nHistory:\n")
                 ? Integer.MAX_VALUE
@@ -224,7 +224,7 @@ final class ProgressText {
     /** Formats the outcome of the week's final test. */
     private List<String> finalTest(Check.FinalResult result) throws IOException {
         List<String> lines = new ArrayList<>(List.of(""));
-        if (result.failure().filter(Verdict::isInconclusive).isPresent()) {
+        if (result.failure().filter(TestResult::isInconclusive).isPresent()) {
             lines.addAll(List.of("Final test not finished: " + result.test().title(), ""));
             lines.addAll(inconclusive(result.failure().get()));
             return lines;
@@ -232,7 +232,7 @@ final class ProgressText {
         lines.add("Final test " + (result.passed() ? "passed: " : "failed: ")
                 + result.test().title());
         if (result.failure().isPresent()) {
-            Verdict failure = result.failure().get();
+            TestResult failure = result.failure().get();
             lines.add("");
             lines.addAll(firstFailure(failure));
             lines.addAll(faultyWeeks.isEmpty() ? attribution() : earlierWeeks());
@@ -249,7 +249,7 @@ final class ProgressText {
 
     /** Returns the Raft rule that the test covers, if any. */
     private Optional<String> raftRule(String test) throws IOException {
-        return copy.ruleOfTest(test).map(rule -> rule.number() + ": " + rule.sentence());
+        return copy.tests().ruleOf(test).map(rule -> rule.number() + ": " + rule.sentence());
     }
 
     private static List<String> item(String word, String text) {

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * Selects the files of a new copy of week 7 or 8: the node and the week's tests. The simulator and the node's driver
- * stay in the repository, where {@link WorkingCopy} finds their sources and {@link MavenFiles} their jar.
+ * stay in the repository, where {@link CopyBuild} finds their sources and {@link MavenFiles} their jar.
  */
 final class RaftCopy {
     /** A copy that has this file has the whole module, as all copies had before version 0.7. */

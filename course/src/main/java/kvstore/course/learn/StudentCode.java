@@ -186,7 +186,7 @@ public final class StudentCode {
         build.useOwnDesigns();
         List<String> classPath =
                 new ArrayList<>(List.of(compile(build, week.toString()).toString()));
-        List<String> unwritten = copy.unwritten(exercises, week.storeTrack());
+        List<String> unwritten = copy.state(exercises).unwritten(week.storeTrack());
         if (!unwritten.isEmpty()) {
             note("Not written yet" + (usesOurs ? ", so our code is used: " : ": ") + String.join(", ", unwritten));
         }
@@ -205,7 +205,8 @@ public final class StudentCode {
     private List<String> unwritten(StorageEngine ours) throws IOException {
         Exercises exercises = Exercises.of(weekOf(ours), root);
         return CopyUpdate.open(exercises, directory(exercises.week()), this::note)
-                .unwritten(exercises, trackOf(ours));
+                .state(exercises)
+                .unwritten(trackOf(ours));
     }
 
     private boolean hasCopy(StorageEngine ours) throws IOException {

@@ -96,12 +96,14 @@ public final class StudentNodes implements Closeable {
                     continue;
                 }
                 tests.addAll(task.tests());
-                if (!task.isDebugging() && !kept.test(task) && complete.isOpen(task, exercises.solution(task))) {
+                if (!task.isDebugging()
+                        && !kept.test(task)
+                        && complete.state(exercises).isOpen(task)) {
                     new SolutionInserter(exercises, complete).of(task);
                 }
             }
             Path classes = scratch.path().resolve("classes");
-            if (!complete.compile(tests, List.of(), classes).isEmpty()) {
+            if (!complete.build().compile(tests, List.of(), classes).isEmpty()) {
                 throw new IOException("the nodes in " + copy.shown(week.module()) + " do not compile; 'kv learn check "
                         + week + "' says why");
             }
@@ -174,7 +176,7 @@ public final class StudentNodes implements Closeable {
                 "The run is saved in " + copy.shown(SAVED_RUN) + ".",
                 "  view   ./" + ClusterText.command(copy) + " '" + copy.shown(SAVED_RUN) + "' --html failure.html"));
         if (trace.run().contains("\nclass ") || !hasThrowingStub()) { // another class does not use the guided node
-            copy.placeOfTest(REPLAY_TEST).ifPresent(place -> lines.add("  debug  " + place));
+            copy.tests().placeOf(REPLAY_TEST).ifPresent(place -> lines.add("  debug  " + place));
         }
         return lines;
     }
@@ -183,7 +185,9 @@ public final class StudentNodes implements Closeable {
     private boolean hasThrowingStub() throws IOException {
         for (Task task : exercises.tasks(Track.MAIN)) {
             boolean isInNode = exercises.files(task).stream().anyMatch(file -> file.matches(".*/kvstore/raft/[^/]+"));
-            if (isInNode && task.placeholders().isEmpty() && copy.isOpen(task, exercises.solution(task))) {
+            if (isInNode
+                    && task.placeholders().isEmpty()
+                    && copy.state(exercises).isOpen(task)) {
                 return true;
             }
         }

@@ -10,7 +10,7 @@ final class TestProgress implements TestRun.Listener {
     }
 
     @Override
-    public void judged(Verdict verdict) {
+    public void judged(TestResult verdict) {
         ran++;
         doing.now(ran + " tests; " + verdict.test());
     }

@@ -77,12 +77,12 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
 
     /** The state reported by the forked JVMs so far. {@code lost} holds the tests that terminated their JVM. */
     private static final class Hearing {
-        private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        private final Map<String, TestResult> verdicts = new LinkedHashMap<>();
         private final Set<String> planned = new LinkedHashSet<>();
-        private final List<Verdict> lost = new ArrayList<>();
+        private final List<TestResult> lost = new ArrayList<>();
         private final List<String> budgets = new ArrayList<>();
         private @Nullable String running;
-        private @Nullable Verdict last;
+        private @Nullable TestResult last;
         private String output = "";
         private int timeouts;
         private boolean deadlocked;
@@ -92,7 +92,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
     /** Receives test events as they occur. */
     @FunctionalInterface
     public interface Listener {
-        void judged(Verdict verdict);
+        void judged(TestResult verdict);
 
         /** A test has been running for 10 s. */
         default void takesLong(String test) {}
@@ -104,7 +104,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
      * @param tests class names, or methods as {@code class#method}
      * @param listener notified of each verdict immediately
      */
-    public List<Verdict> of(Collection<String> tests, Listener listener) throws IOException, InterruptedException {
+    public List<TestResult> of(Collection<String> tests, Listener listener) throws IOException, InterruptedException {
         Hearing hearing = new Hearing();
         while (!hearing.done && !tests.isEmpty()) {
             int before = hearing.verdicts.size();
@@ -112,7 +112,8 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             if (!hearing.done && hearing.running != null) {
                 hear(
                         hearing,
-                        new Verdict(hearing.running, Verdict.Outcome.RED, "the test terminated the JVM\n" + trouble),
+                        new TestResult(
+                                hearing.running, TestResult.Outcome.RED, "the test terminated the JVM\n" + trouble),
                         listener);
             }
             if (!hearing.done && hearing.verdicts.size() == before) {
@@ -130,14 +131,14 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
     }
 
     private static void giveUp(Hearing hearing, Listener listener) {
-        Verdict first = hearing.lost.get(0);
+        TestResult first = hearing.lost.get(0);
         String cause = hearing.lost.size() == 1
                 ? "an earlier test is blocked: "
                 : hearing.lost.size() + " earlier tests timed out or terminated the JVM\nthe first of them: ";
         String reason = "skipped: " + cause + first.test() + "\n" + first.text();
         for (String test : hearing.planned) {
             if (!hearing.verdicts.containsKey(test)) {
-                hear(hearing, new Verdict(test, Verdict.Outcome.SKIPPED, reason), listener);
+                hear(hearing, new TestResult(test, TestResult.Outcome.SKIPPED, reason), listener);
             }
         }
         hearing.done = true;
@@ -215,10 +216,11 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             case "output" -> hearing.output = decoded(words.get(1));
             case "budget" -> hearing.budgets.add(decoded(words.get(1)));
             case "end" -> {
-                Verdict.Outcome outcome = Verdict.Outcome.valueOf(words.get(2).toUpperCase(Locale.ROOT));
+                TestResult.Outcome outcome =
+                        TestResult.Outcome.valueOf(words.get(2).toUpperCase(Locale.ROOT));
                 hear(
                         hearing,
-                        new Verdict(words.get(1), outcome, decoded(words.get(3)), hearing.output, hearing.budgets),
+                        new TestResult(words.get(1), outcome, decoded(words.get(3)), hearing.output, hearing.budgets),
                         listener);
             }
             case "done" -> hearing.done = true;
@@ -230,10 +232,10 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         return new String(Base64.getDecoder().decode(base64), UTF_8);
     }
 
-    private static void hear(Hearing hearing, Verdict verdict, Listener listener) {
+    private static void hear(Hearing hearing, TestResult verdict, Listener listener) {
         hearing.running = null;
         hearing.budgets.clear();
-        Verdict before = hearing.verdicts.get(verdict.test());
+        TestResult before = hearing.verdicts.get(verdict.test());
         if (before == null || (verdict.isRed() && !before.isRed())) {
             hearing.verdicts.put(verdict.test(), verdict);
             hearing.last = verdict;

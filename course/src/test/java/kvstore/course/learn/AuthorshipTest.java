@@ -29,8 +29,8 @@ class AuthorshipTest {
         type("naive-write");
         learning.put("naive-replay", student.copy(WEEK1));
 
-        assertThat(stateOf("naive-write")).isEqualTo(WorkingCopy.State.OWN);
-        assertThat(stateOf("naive-replay")).isEqualTo(WorkingCopy.State.REFERENCE);
+        assertThat(stateOf("naive-write")).isEqualTo(CopyState.State.OWN);
+        assertThat(stateOf("naive-replay")).isEqualTo(CopyState.State.REFERENCE);
     }
 
     @Test
@@ -40,18 +40,18 @@ class AuthorshipTest {
 
         type("naive-write");
 
-        assertThat(stateOf("naive-write")).isEqualTo(WorkingCopy.State.OWN);
+        assertThat(stateOf("naive-write")).isEqualTo(CopyState.State.OWN);
     }
 
     @Test
     void copyWithoutALogKeepsItsCreditAndRecordsWhatFollows() throws IOException {
         type("naive-write");
         Files.delete(student.copy(WEEK1).resolve(Authorship.FILE));
-        assertThat(stateOf("naive-write")).isEqualTo(WorkingCopy.State.REFERENCE);
+        assertThat(stateOf("naive-write")).isEqualTo(CopyState.State.REFERENCE);
 
         type("naive-replay");
 
-        assertThat(stateOf("naive-replay")).isEqualTo(WorkingCopy.State.OWN);
+        assertThat(stateOf("naive-replay")).isEqualTo(CopyState.State.OWN);
     }
 
     @Test
@@ -63,7 +63,7 @@ class AuthorshipTest {
 
         assertThat(student.source(WEEK1, STORE)).content().contains("// mine");
         for (Task task : exercises.required(Track.MAIN)) {
-            assertThat(stateOf(task.name())).isNotEqualTo(WorkingCopy.State.STUB);
+            assertThat(stateOf(task.name())).isNotEqualTo(CopyState.State.STUB);
         }
     }
 
@@ -93,7 +93,9 @@ class AuthorshipTest {
         Files.writeString(source, inserter.solved(exercises.files(named).get(0), Files.readString(source), named));
     }
 
-    private WorkingCopy.State stateOf(String task) throws IOException {
-        return CopyUpdate.open(exercises, student.copy(WEEK1), note -> {}).stateOf(exercises, exercises.named(task));
+    private CopyState.State stateOf(String task) throws IOException {
+        return CopyUpdate.open(exercises, student.copy(WEEK1), note -> {})
+                .state(exercises)
+                .of(exercises.named(task));
     }
 }

@@ -61,7 +61,7 @@ class CourseStatusTest {
         for (Task task : exercises.required(Track.MAIN)) {
             new SolutionInserter(exercises, copy).of(task);
         }
-        copy.recordCheck(copy.fingerprint(), true);
+        copy.passRecord().write(copy.passRecord().fingerprint(), true);
 
         assertThat(status()).contains("Next: project");
     }

@@ -134,7 +134,7 @@ class GitWorkflowTest {
     private void fix(String name, String task) throws IOException {
         student.prepend(WEEK7, name, task, "// my " + task);
         WorkingCopy copy = update();
-        copy.recordCheck(copy.fingerprint(), true);
+        copy.passRecord().write(copy.passRecord().fingerprint(), true);
         commit(clone);
     }
 

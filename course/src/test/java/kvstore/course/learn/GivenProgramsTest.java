@@ -29,8 +29,8 @@ class GivenProgramsTest {
 
         new SolutionInserter(exercises, copy).taken(task);
 
-        assertThat(copy.stateOf(exercises, task)).isEqualTo(WorkingCopy.State.STUB);
-        assertThat(copy.unwritten(exercises, Track.MAIN)).isEmpty();
+        assertThat(copy.state(exercises).of(task)).isEqualTo(CopyState.State.STUB);
+        assertThat(copy.state(exercises).unwritten(Track.MAIN)).isEmpty();
         List<ExportedWeek> exported = ExportedWeek.in(student.directory(), exercises.root(), note -> {});
         assertThat(exported.get(0).works(exported)).isTrue();
         assertThat(exported.get(0).blockedTests(exported)).isEqualTo(task.tests());
@@ -46,6 +46,6 @@ class GivenProgramsTest {
         Student.edit(source, "keySet\\(\\)", "descendingKeySet()");
 
         WorkingCopy copy = CopyUpdate.open(exercises, student.copy(WEEK2), note -> {});
-        assertThat(copy.stateOf(exercises, exercises.named("debug-store"))).isNotEqualTo(WorkingCopy.State.STUB);
+        assertThat(copy.state(exercises).of(exercises.named("debug-store"))).isNotEqualTo(CopyState.State.STUB);
     }
 }

@@ -44,13 +44,13 @@ class ProgressTest {
 
     @Test
     void aTestThatWasSkippedIsNotGreen() {
-        Progress progress =
-                progress(green("a.BTest#c"), new Verdict("a.BTest#d", Verdict.Outcome.SKIPPED, ""), green("a.BTest#e"));
+        Progress progress = progress(
+                green("a.BTest#c"), new TestResult("a.BTest#d", TestResult.Outcome.SKIPPED, ""), green("a.BTest#e"));
 
         assertThat(progress.isDone(first)).isFalse();
     }
 
-    private Progress progress(Verdict... verdicts) {
+    private Progress progress(TestResult... verdicts) {
         return new Progress(List.of(first, second), List.of(verdicts));
     }
 
@@ -58,11 +58,11 @@ class ProgressTest {
         return new Task(name, name, "docs/a.md", 1, "", Promise.P5, List.of(tests));
     }
 
-    private static Verdict green(String test) {
-        return new Verdict(test, Verdict.Outcome.GREEN, "");
+    private static TestResult green(String test) {
+        return new TestResult(test, TestResult.Outcome.GREEN, "");
     }
 
-    private static Verdict red(String test) {
-        return new Verdict(test, Verdict.Outcome.RED, "no");
+    private static TestResult red(String test) {
+        return new TestResult(test, TestResult.Outcome.RED, "no");
     }
 }

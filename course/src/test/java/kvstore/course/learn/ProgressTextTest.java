@@ -35,10 +35,10 @@ class ProgressTextTest {
         new Starter(exercises, exercises.root()).writeTo(directory);
         List<Task> tasks = exercises.tasks().subList(0, 2);
         String slow = tasks.get(1).tests().get(0);
-        List<Verdict> verdicts = tasks.stream()
+        List<TestResult> verdicts = tasks.stream()
                 .flatMap(task -> task.tests().stream())
-                .map(test -> new Verdict(
-                        test, test.equals(slow) ? Verdict.Outcome.TIMED_OUT : Verdict.Outcome.SKIPPED, message))
+                .map(test -> new TestResult(
+                        test, test.equals(slow) ? TestResult.Outcome.TIMED_OUT : TestResult.Outcome.SKIPPED, message))
                 .toList();
         Check.Result result = new Check.Result(
                 List.of(), new Progress(tasks, verdicts), Optional.empty(), Optional.empty(), List.of());

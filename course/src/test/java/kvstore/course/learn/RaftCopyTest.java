@@ -82,6 +82,6 @@ class RaftCopyTest {
     }
 
     private static List<String> unwritten(WorkingCopy copy) throws IOException {
-        return copy.unwritten(Exercises.of(WEEK7, StarterHarness.root()), Track.MAIN);
+        return copy.state(Exercises.of(WEEK7, StarterHarness.root())).unwritten(Track.MAIN);
     }
 }

@@ -99,7 +99,8 @@ class ReleasedCopyTest {
 
         Exercises exercises = Exercises.of(week, StarterHarness.root());
         assertThat(WorkingCopy.in(student.copy(week), week, exercises.root())
-                        .hasStarted(exercises, week.trackOnRequest()))
+                        .state(exercises)
+                        .hasStarted(week.trackOnRequest()))
                 .isEqualTo(exercises.hasSecondTrack());
         assertCheckPasses(week);
     }
@@ -154,8 +155,8 @@ class ReleasedCopyTest {
         WorkingCopy copy = CopyUpdate.open(exercises, student.copy(Week.WEEK12), note -> {});
 
         assertThat(exercises.named("put").track()).isEqualTo(Track.TUNED);
-        assertThat(copy.stateOf(exercises, exercises.named("put"))).isEqualTo(WorkingCopy.State.OWN);
-        assertThat(copy.unwritten(exercises, Track.MAIN)).isEmpty();
+        assertThat(copy.state(exercises).of(exercises.named("put"))).isEqualTo(CopyState.State.OWN);
+        assertThat(copy.state(exercises).unwritten(Track.MAIN)).isEmpty();
     }
 
     @Test
@@ -229,10 +230,10 @@ class ReleasedCopyTest {
 
         WorkingCopy copy = CopyUpdate.open(exercises, student.copy(Week.WEEK7), note -> {});
 
-        List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
+        List<String> unwritten = copy.state(exercises).unwritten(Track.MAIN);
         assertThat(unwritten).containsExactly("lead", "replicate", "commit", "old-terms", "check-quorum", "pipeline");
         for (Task task : exercises.tasks(Track.MAIN)) {
-            if (!task.startsWithProgram() && copy.isOpen(task, exercises.solution(task))) {
+            if (!task.startsWithProgram() && copy.state(exercises).isOpen(task)) {
                 new SolutionInserter(exercises, copy).of(task);
             }
         }
@@ -271,10 +272,10 @@ class ReleasedCopyTest {
     private void assertPasses(Week week) throws IOException {
         Exercises exercises = Exercises.of(week, StarterHarness.root());
         WorkingCopy copy = CopyUpdate.open(exercises, student.copy(week), note -> {});
-        assertThat(copy.unwritten(exercises, Track.MAIN)).isEmpty();
+        assertThat(copy.state(exercises).unwritten(Track.MAIN)).isEmpty();
         for (Task task : exercises.tasks(Track.MAIN)) {
             if (task.startsWithProgram()) {
-                assertThat(copy.stateOf(exercises, task)).isEqualTo(WorkingCopy.State.STUB);
+                assertThat(copy.state(exercises).of(task)).isEqualTo(CopyState.State.STUB);
                 new SolutionInserter(exercises, copy).of(task);
             }
         }
@@ -296,6 +297,7 @@ class ReleasedCopyTest {
     private void assertEditsSurvive(Week week, List<String> sources) throws IOException {
         assertEditsAreMerged(week, sources);
         assertThat(WorkingCopy.in(student.copy(week), week, StarterHarness.root())
+                        .build()
                         .compile(student.directory().resolve("classes")))
                 .isEmpty();
     }

@@ -44,21 +44,24 @@ final class StarterHarness {
         new Starter(exercises, root).writeSources(place, open);
         WorkingCopy copy = WorkingCopy.in(place, week, root);
         Path classes = place.resolve("classes");
-        assertThat(copy.compile(classes))
+        assertThat(copy.build().compile(classes))
                 .as("errors of the compiler, with %s open", open)
                 .isEmpty();
         return new Compiled(copy, classes);
     }
 
     /** Runs the module's tests and returns the verdict of each. */
-    List<Verdict> verdicts(Compiled compiled) throws IOException, InterruptedException {
-        return compiled.copy().testRun(compiled.classes()).of(compiled.copy().testClasses(), verdict -> {});
+    List<TestResult> verdicts(Compiled compiled) throws IOException, InterruptedException {
+        return compiled.copy()
+                .build()
+                .testRun(compiled.classes())
+                .of(compiled.copy().tests().classes(), verdict -> {});
     }
 
-    static Set<String> red(List<Verdict> verdicts) {
+    static Set<String> red(List<TestResult> verdicts) {
         return verdicts.stream()
-                .filter(Verdict::isRed)
-                .map(Verdict::test)
+                .filter(TestResult::isRed)
+                .map(TestResult::test)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -34,7 +34,7 @@ class StarterTest {
         Set<String> listed = new TreeSet<>();
         exercises.tasks().forEach(task -> listed.addAll(task.tests()));
 
-        List<Verdict> verdicts = harness.verdicts(harness.compiled(exercises, exercises.names()));
+        List<TestResult> verdicts = harness.verdicts(harness.compiled(exercises, exercises.names()));
 
         Set<String> red = StarterHarness.red(verdicts);
         red.removeIf(test -> exercises.finalTests().contains(test) && !listed.contains(test));

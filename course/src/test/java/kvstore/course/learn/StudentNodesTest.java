@@ -149,11 +149,12 @@ class StudentNodesTest {
         assertThat(report.lines()).anyMatch(line -> line.matches("  debug  .*LastRun.java:\\d+"));
         List<String> replay = List.of("kvstore.raft.sim.LastRun");
         Path classes = copy.module().resolve("target/test-classes");
-        assertThat(copy.compile(List.of(replay.get(0), "kvstore.debug.raft.BrokenNodeTest"), List.of(), classes))
+        assertThat(copy.build()
+                        .compile(List.of(replay.get(0), "kvstore.debug.raft.BrokenNodeTest"), List.of(), classes))
                 .isEmpty();
-        assertThat(copy.testRun(classes).of(replay, verdict -> {}))
+        assertThat(copy.build().testRun(classes).of(replay, verdict -> {}))
                 .singleElement()
-                .extracting(Verdict::text)
+                .extracting(TestResult::text)
                 .asString()
                 .contains("check=LC");
     }

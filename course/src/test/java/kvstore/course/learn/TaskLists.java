@@ -34,7 +34,7 @@ class TaskLists {
         Exercises exercises = Exercises.of(week, StarterHarness.root());
         StarterHarness harness = new StarterHarness(week, directory);
         Set<String> open = new LinkedHashSet<>(exercises.names());
-        List<Verdict> order = harness.verdicts(harness.compiled(exercises, open));
+        List<TestResult> order = harness.verdicts(harness.compiled(exercises, open));
         Set<String> red = StarterHarness.red(order);
         Map<String, List<String>> tests = new LinkedHashMap<>();
         for (Task task : exercises.tasks()) {

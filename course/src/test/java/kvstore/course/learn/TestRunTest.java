@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @LongTest
 class TestRunTest {
     private static final Path TESTS = Path.of("target", "test-classes").toAbsolutePath();
-    private static final Map<String, List<Verdict>> RUNS = new HashMap<>();
+    private static final Map<String, List<TestResult>> RUNS = new HashMap<>();
 
     /** Fixture that runs only in a child JVM. */
     static class Sample {
@@ -188,7 +188,7 @@ class TestRunTest {
 
     @Test
     void eachTestHasAVerdictWhateverItPrints() throws Exception {
-        List<Verdict> verdicts = run(Sample.class.getName());
+        List<TestResult> verdicts = run(Sample.class.getName());
 
         assertThat(verdicts)
                 .extracting(verdict -> method(verdict) + " " + verdict.outcome())
@@ -212,7 +212,7 @@ class TestRunTest {
 
     @Test
     void verdictHasTheOutputOfOnlyTheFailedInvocation() throws Exception {
-        assertThat(run(Printing.class.getName())).extracting(Verdict::output).contains("out 2\nerr 2");
+        assertThat(run(Printing.class.getName())).extracting(TestResult::output).contains("out 2\nerr 2");
     }
 
     @Test
@@ -232,14 +232,14 @@ class TestRunTest {
 
     @Test
     void methodsCanBeRunAlone() throws Exception {
-        List<Verdict> verdicts = run(Sample.class.getName() + "#green");
+        List<TestResult> verdicts = run(Sample.class.getName() + "#green");
 
         assertThat(verdicts).extracting(TestRunTest::method).containsExactly("green");
     }
 
     @Test
     void aTestThatDoesNotEndTimesOutAndTheOthersAreRun() throws Exception {
-        List<Verdict> verdicts = run(Duration.ofMillis(1500), Stuck.class.getName());
+        List<TestResult> verdicts = run(Duration.ofMillis(1500), Stuck.class.getName());
 
         assertThat(verdicts)
                 .extracting(verdict -> method(verdict) + " " + verdict.outcome())
@@ -249,18 +249,18 @@ class TestRunTest {
 
     @Test
     void deadlockEndsTheRunBeforeTheTimeout() throws Exception {
-        List<Verdict> verdicts = run(Deadlocked.class.getName());
+        List<TestResult> verdicts = run(Deadlocked.class.getName());
 
         assertThat(verdicts)
-                .extracting(Verdict::outcome)
-                .containsExactly(Verdict.Outcome.TIMED_OUT, Verdict.Outcome.SKIPPED);
+                .extracting(TestResult::outcome)
+                .containsExactly(TestResult.Outcome.TIMED_OUT, TestResult.Outcome.SKIPPED);
         assertThat(verdicts.get(0).text()).contains("no thread has made progress", "Deadlocked.one(");
         assertThat(verdicts.get(0).isDeadlock()).isTrue();
     }
 
     @Test
     void aTestThatEndsJavaIsRedAndTheOthersAreRun() throws Exception {
-        List<Verdict> verdicts = run(Ending.class.getName());
+        List<TestResult> verdicts = run(Ending.class.getName());
 
         assertThat(verdicts)
                 .extracting(verdict -> method(verdict) + " " + verdict.outcome())
@@ -281,10 +281,10 @@ class TestRunTest {
 
     @Test
     void afterFourTestsThatTookTheirJavaWithThemTheRestIsNotRun() throws Exception {
-        List<Verdict> verdicts = run(Hopeless.class.getName());
+        List<TestResult> verdicts = run(Hopeless.class.getName());
 
         assertThat(verdicts).hasSize(5);
-        assertThat(verdicts.stream().filter(Verdict::isRed)).hasSize(4);
+        assertThat(verdicts.stream().filter(TestResult::isRed)).hasSize(4);
         assertThat(verdicts.get(4).text())
                 .startsWith("skipped: 4 earlier tests")
                 .contains("the first of them: ", "exit status 1");
@@ -292,24 +292,24 @@ class TestRunTest {
 
     @Test
     void beforeAllFailureFailsEveryTest() throws Exception {
-        List<Verdict> verdicts = run(BadStart.class.getName());
+        List<TestResult> verdicts = run(BadStart.class.getName());
 
         assertThat(verdicts).extracting(TestRunTest::method).containsExactlyInAnyOrder("one", "other");
         assertThat(verdicts)
-                .allMatch(Verdict::isRed)
+                .allMatch(TestResult::isRed)
                 .allMatch(verdict -> verdict.text().contains("not today"));
     }
 
     @Test
     void afterAllFailureFailsEveryTest() throws Exception {
-        assertThat(run(BadEnd.class.getName())).singleElement().matches(Verdict::isRed);
+        assertThat(run(BadEnd.class.getName())).singleElement().matches(TestResult::isRed);
     }
 
     @Test
     void eachVerdictIsReportedAtOnce() throws Exception {
-        List<Verdict> told = new ArrayList<>();
+        List<TestResult> told = new ArrayList<>();
 
-        List<Verdict> all = testRun(Duration.ofMinutes(5)).of(List.of(Sample.class.getName()), told::add);
+        List<TestResult> all = testRun(Duration.ofMinutes(5)).of(List.of(Sample.class.getName()), told::add);
 
         assertThat(told).containsExactlyInAnyOrderElementsOf(all);
     }
@@ -332,8 +332,8 @@ class TestRunTest {
                 .containsExactlyInAnyOrder("GREEN [yours 1]", "RED [yours 9]");
     }
 
-    private static List<Verdict> run(String tests) throws Exception {
-        List<Verdict> verdicts = RUNS.get(tests);
+    private static List<TestResult> run(String tests) throws Exception {
+        List<TestResult> verdicts = RUNS.get(tests);
         if (verdicts == null) {
             verdicts = run(Duration.ofMinutes(5), tests);
             RUNS.put(tests, verdicts);
@@ -341,7 +341,7 @@ class TestRunTest {
         return verdicts;
     }
 
-    private static List<Verdict> run(Duration limit, String... tests) throws Exception {
+    private static List<TestResult> run(Duration limit, String... tests) throws Exception {
         return testRun(limit).of(List.of(tests), verdict -> {});
     }
 
@@ -351,11 +351,11 @@ class TestRunTest {
         return new TestRun(classPath, Path.of("").toAbsolutePath(), limit);
     }
 
-    private static String method(Verdict verdict) {
+    private static String method(TestResult verdict) {
         return verdict.test().substring(verdict.test().indexOf('#') + 1);
     }
 
-    private static String text(List<Verdict> verdicts, String method) {
+    private static String text(List<TestResult> verdicts, String method) {
         return verdicts.stream()
                 .filter(verdict -> method(verdict).equals(method))
                 .findFirst()

@@ -58,9 +58,10 @@ class WorkspaceTest {
         assertThat(run.output()).contains("  debug  " + copy.shown(LastFailure.file(WEEK1)));
         assertThat(copy.sources()).isEqualTo(sources);
         Path classes = student.directory().resolve("classes");
-        assertThat(copy.compile(List.of("debug.LastFailure", "kvstore.naive.map.NaiveStoreTest"), List.of(), classes))
+        assertThat(copy.build()
+                        .compile(List.of("debug.LastFailure", "kvstore.naive.map.NaiveStoreTest"), List.of(), classes))
                 .isEmpty();
-        assertThat(copy.testRun(classes).of(List.of("debug.LastFailure"), verdict -> {}))
+        assertThat(copy.build().testRun(classes).of(List.of("debug.LastFailure"), verdict -> {}))
                 .singleElement()
                 .satisfies(verdict -> assertThat(verdict.text()).contains("marker", "NaiveStore.java"));
     }

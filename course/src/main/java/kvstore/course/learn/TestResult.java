@@ -11,12 +11,12 @@ import java.util.List;
  * @param output the end of what a failed test printed
  * @param budgets the measurements that the test published, one line each
  */
-public record Verdict(String test, Outcome outcome, String text, String output, List<String> budgets) {
-    public Verdict {
+public record TestResult(String test, Outcome outcome, String text, String output, List<String> budgets) {
+    public TestResult {
         budgets = List.copyOf(budgets);
     }
 
-    public Verdict(String test, Outcome outcome, String text) {
+    public TestResult(String test, Outcome outcome, String text) {
         this(test, outcome, text, "", List.of());
     }
 
