@@ -139,6 +139,14 @@ public final class SimulatedDisk implements Disk {
         return open.size();
     }
 
+    /** Returns the names of a directory's open files, bypassing fault injection. */
+    public synchronized List<String> openFilesIn(Path directory) {
+        Path path = absolute(directory);
+        return now.list(path).stream()
+                .filter(name -> now.file(path.resolve(name)).stream().anyMatch(open::contains))
+                .toList();
+    }
+
     /** Returns a file's contents, bypassing fault injection. */
     public synchronized byte[] bytesOf(Path file) throws IOException {
         return now.body(requireFile(absolute(file))).toArray();

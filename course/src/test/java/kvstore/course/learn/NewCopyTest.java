@@ -47,6 +47,24 @@ class NewCopyTest {
         assertThat(lines).isPositive().isLessThanOrEqualTo(MAX_JAVA_LINES);
     }
 
+    @Test
+    void copyOfSeveralCounterpartsDependsOnNoneOfThem() throws IOException {
+        assertThat(CopyPom.of(new Origins(Week.WEEK4, root), true))
+                .doesNotContainPattern("<artifactId>(client|server|redis)<");
+        assertThat(ClassPath.of(Week.WEEK4, root))
+                .noneMatch(path ->
+                        Week.WEEK4.bothHalves().stream().map(root::resolve).anyMatch(path::startsWith));
+    }
+
+    @Test
+    void plantedBugBelongsToTheWeekWhoseCodeCanShowIt() {
+        assertThat(HiddenBug.of(Week.WEEK4))
+                .extracting(HiddenBug::name)
+                .contains("watch-goes-back", "last-change-not-told", "length-trusted")
+                .doesNotContain("lease-outlives-a-sleep");
+        assertThat(HiddenBug.of(Week.WEEK9)).extracting(HiddenBug::name).contains("lease-outlives-a-sleep");
+    }
+
     @ParameterizedTest
     @MethodSource("weeks")
     @LongTest

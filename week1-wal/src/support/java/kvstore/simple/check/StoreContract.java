@@ -49,8 +49,8 @@ public final class StoreContract {
     /** The kinds of crash state that are never sampled away: none, all, names and bytes. */
     private static final int BASIC_STATES = 4;
 
-    /** Shrinking stops after this many more stores have been opened, which bounds its time. */
-    private static final int MAX_SHRINKING_OPENS = 4000;
+    /** Shrinking stops after this many more openings of a store and random steps, which bounds its time. */
+    private static final int MAX_SHRINKING_WORK = 4000;
 
     /** The length of a random workload. */
     private static final int STEPS = 80;
@@ -64,7 +64,7 @@ public final class StoreContract {
     private final StoreCreator creator;
     private final long seed;
     private final int steps;
-    private int opens;
+    private int work;
 
     public StoreContract(StoreCreator creator, long seed) {
         this(creator, seed, STEPS);
@@ -110,6 +110,7 @@ public final class StoreContract {
             Trial trial = new Trial(this::newStore);
             trial.open();
             for (Step step : script) {
+                work++;
                 trial.run(step);
                 trial.checkReads();
                 for (KeyValue entry : step.batch()) {
@@ -408,7 +409,7 @@ public final class StoreContract {
     }
 
     private SimpleStore newStore(Disk disk) {
-        opens++;
+        work++;
         return creator.create(disk, Fixtures.DATA, MEMTABLE_BYTES);
     }
 
@@ -419,9 +420,9 @@ public final class StoreContract {
         } catch (Violation first) {
             Violation shortest = first;
             List<Step> steps = script;
-            int maxOpens = opens + MAX_SHRINKING_OPENS;
+            int maxWork = work + MAX_SHRINKING_WORK;
             for (int length = Integer.highestOneBit(steps.size()); length > 0; length /= 2) {
-                for (int end = steps.size(); end > 0 && opens < maxOpens; end -= length) {
+                for (int end = steps.size(); end > 0 && work < maxWork; end -= length) {
                     List<Step> fewer = new ArrayList<>(steps);
                     fewer.subList(Math.max(0, end - length), end).clear();
                     try {

@@ -186,7 +186,9 @@ final class Trial {
 
     private void requireNoOpenFiles() {
         if (disk.openFiles() > 0) {
-            throw violation("close() must leave no file open, but left " + disk.openFiles(), null);
+            List<String> names = disk.openFilesIn(Fixtures.DATA);
+            String left = names.isEmpty() ? "a file that has been deleted or replaced" : String.join(", ", names);
+            throw violation("close() must leave no file open, but left " + left, null);
         }
     }
 
