@@ -2,17 +2,15 @@ package kvstore.cli.store;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.Optional;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.Snapshot;
+import kvstore.internal.ForwardingCursor;
 import kvstore.io.Closing;
 import kvstore.net.Slots;
 import kvstore.net.client.RemoteSnapshot;
@@ -101,7 +99,16 @@ public enum ScanIsolation {
         }
     }
 
-    private record SnapshotCursor(Cursor cursor, @Nullable Cursor second, Closeable resources) implements Cursor {
+    private static final class SnapshotCursor extends ForwardingCursor {
+        private final @Nullable Cursor second;
+        private final Closeable resources;
+
+        SnapshotCursor(Cursor cursor, @Nullable Cursor second, Closeable resources) {
+            super(cursor);
+            this.second = second;
+            this.resources = resources;
+        }
+
         @Override
         public boolean next() throws IOException {
             boolean found = cursor.next();
@@ -115,26 +122,6 @@ public enum ScanIsolation {
 
         private boolean isAtSameEntry(Cursor other) {
             return Arrays.equals(key(), other.key()) && Arrays.equals(value(), other.value());
-        }
-
-        @Override
-        public byte[] key() {
-            return cursor.key();
-        }
-
-        @Override
-        public byte[] value() {
-            return cursor.value();
-        }
-
-        @Override
-        public Optional<Duration> timeToLive() {
-            return cursor.timeToLive();
-        }
-
-        @Override
-        public Optional<Instant> expiry() {
-            return cursor.expiry();
         }
 
         @Override

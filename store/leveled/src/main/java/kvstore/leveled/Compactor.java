@@ -21,6 +21,7 @@ import kvstore.compaction.Settings;
 import kvstore.compaction.TableInfo;
 import kvstore.io.internal.BackgroundThreads;
 import kvstore.io.internal.EngineLog;
+import kvstore.io.internal.Uninterruptible;
 import kvstore.watch.StoreEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -436,16 +437,6 @@ final class Compactor {
     }
 
     private void waitUntil(BooleanSupplier condition) {
-        boolean interrupted = false;
-        while (!condition.getAsBoolean()) {
-            try {
-                monitor.wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptible.waitUntil(monitor, condition);
     }
 }

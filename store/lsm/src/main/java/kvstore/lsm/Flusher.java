@@ -12,6 +12,7 @@ import kvstore.directory.DataDirectory;
 import kvstore.internal.ResourcePool;
 import kvstore.io.internal.BackgroundThreads;
 import kvstore.io.internal.EngineLog;
+import kvstore.io.internal.Uninterruptible;
 import kvstore.wal.FailureLatch;
 import kvstore.watch.StoreEvent;
 import kvstore.watch.StoreListener;
@@ -225,16 +226,6 @@ final class Flusher {
     }
 
     private void waitUntil(BooleanSupplier condition) {
-        boolean interrupted = false;
-        while (!condition.getAsBoolean()) {
-            try {
-                monitor.wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptible.waitUntil(monitor, condition);
     }
 }

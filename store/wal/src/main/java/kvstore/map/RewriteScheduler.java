@@ -9,6 +9,7 @@ import kvstore.StoreOptions;
 import kvstore.clock.Expiry;
 import kvstore.directory.DataDirectory;
 import kvstore.io.internal.EngineLog;
+import kvstore.io.internal.Uninterruptible;
 import kvstore.wal.Committer;
 import kvstore.wal.FailureLatch;
 import kvstore.watch.StoreEvent;
@@ -128,18 +129,6 @@ final class RewriteScheduler {
     /** Prevents new rewrites and waits for a running one to finish. */
     void close() throws IOException {
         committer.exclusively(executor::shutdown);
-        boolean interrupted = false;
-        while (true) {
-            try {
-                if (executor.awaitTermination(1, TimeUnit.MINUTES)) {
-                    break;
-                }
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = Uninterruptible.await(() -> executor.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS));
     }
 }
