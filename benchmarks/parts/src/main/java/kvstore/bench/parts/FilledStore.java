@@ -10,7 +10,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
 import kvstore.base.FileTree;
-import kvstore.bench.workload.IdleWait;
+import kvstore.bench.process.IdleWait;
 import kvstore.bench.workload.Keys;
 import kvstore.explain.Trace;
 

@@ -4,6 +4,7 @@ import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
 import java.util.Optional;
+import kvstore.admin.cluster.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;

@@ -4,6 +4,7 @@ import static kvstore.cli.command.FlagGroup.CLUSTER;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
+import kvstore.admin.cluster.BackupLocations;
 import kvstore.admin.cluster.ClusterNodes;
 import kvstore.admin.cluster.ConnectedNodes;
 import kvstore.admin.cluster.command.ClusterCommand;

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import kvstore.KeyRange;
+import kvstore.admin.cluster.BackupLocations;
 import kvstore.admin.cluster.ClusterNodes;
 import kvstore.admin.cluster.command.ClusterCommand;
 import kvstore.admin.cluster.command.FirstNode;

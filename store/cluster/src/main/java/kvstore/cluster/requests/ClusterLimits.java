@@ -11,7 +11,7 @@ import kvstore.cluster.state.ExtensionState;
 import kvstore.net.Slots;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SingleShard;
-import kvstore.net.server.WriteRules;
+import kvstore.net.store.WriteRules;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;

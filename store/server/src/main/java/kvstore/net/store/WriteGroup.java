@@ -13,7 +13,6 @@ import kvstore.net.link.Lease;
 import kvstore.net.link.Leases;
 import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.WriteLimits;
-import kvstore.net.server.WriteRules;
 import kvstore.net.store.PendingBatch.Value;
 import kvstore.net.store.WriteEvaluator.Refusal;
 import kvstore.net.v1.Change;

@@ -1,10 +1,9 @@
-package kvstore.bench.workload;
+package kvstore.bench.process;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import kvstore.base.FileTree;
-import kvstore.bench.process.Program;
 
 /**
  * Waits for a store to become idle after a write workload. Flushes and compactions are considered finished when the

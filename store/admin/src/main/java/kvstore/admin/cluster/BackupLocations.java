@@ -1,4 +1,4 @@
-package kvstore.admin.backup;
+package kvstore.admin.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;

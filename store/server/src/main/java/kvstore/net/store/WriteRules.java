@@ -1,4 +1,4 @@
-package kvstore.net.server;
+package kvstore.net.store;
 
 import kvstore.net.v1.Change;
 

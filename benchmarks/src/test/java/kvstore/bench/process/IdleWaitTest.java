@@ -1,4 +1,4 @@
-package kvstore.bench.workload;
+package kvstore.bench.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
