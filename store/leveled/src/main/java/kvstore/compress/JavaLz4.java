@@ -16,6 +16,7 @@ import java.util.zip.DataFormatException;
  */
 final class JavaLz4 {
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final int MIN_MATCH = 4;
     private static final int MAX_DISTANCE = 0xFFFF;
@@ -92,7 +93,11 @@ final class JavaLz4 {
                 more = source[in++] & 0xFF;
             }
             require(literals <= end - in && literals <= targetEnd - out);
-            System.arraycopy(source, in, target, out, (int) literals);
+            if (literals <= Long.BYTES && end - in >= Long.BYTES && targetEnd - out >= Long.BYTES) {
+                LONGS.set(target, out, (long) LONGS.get(source, in)); // later output replaces the excess
+            } else {
+                System.arraycopy(source, in, target, out, (int) literals);
+            }
             in += (int) literals;
             out += (int) literals;
             if (in == end) {
@@ -107,12 +112,17 @@ final class JavaLz4 {
                 more = source[in++] & 0xFF;
             }
             require(distance > 0 && distance <= out - targetOffset && count + MIN_MATCH <= targetEnd - out);
-            out = copyMatch(target, out - distance, out, (int) count + MIN_MATCH);
+            out = copyMatch(target, out - distance, out, (int) count + MIN_MATCH, targetEnd);
         }
     }
 
-    /** A match that overlaps its own output repeats a pattern, so each step may copy twice as much as the last. */
-    private static int copyMatch(byte[] bytes, int from, int to, int count) {
+    private static int copyMatch(byte[] bytes, int from, int to, int count, int limit) {
+        if (count <= 2 * Long.BYTES && to - from >= Long.BYTES && limit - to >= 2 * Long.BYTES) {
+            LONGS.set(bytes, to, (long) LONGS.get(bytes, from));
+            LONGS.set(bytes, to + Long.BYTES, (long) LONGS.get(bytes, from + Long.BYTES));
+            return to + count;
+        }
+        // A match that overlaps its own output repeats a pattern, so each step may copy twice as much as the last.
         int at = to;
         while (at < to + count) {
             int step = Math.min(at - from, to + count - at);
