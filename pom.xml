@@ -42,6 +42,7 @@
     <module>store/operations</module>
     <module>store/etcd-protocol</module>
     <module>store/etcd</module>
+    <module>store/api</module>
     <module>embedded</module>
     <module>client</module>
     <module>kafka-streams</module>

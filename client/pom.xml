@@ -3,8 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>kvstore</groupId>
-    <artifactId>kvstore</artifactId>
+    <artifactId>library</artifactId>
     <version>0.9.0</version>
+    <relativePath>../packages/library/pom.xml</relativePath>
   </parent>
   <artifactId>kvstore-client</artifactId>
   <name>Client library and recipes</name>
@@ -12,29 +13,8 @@
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>base</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>view</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>kvstore-api</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -52,11 +32,16 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
     </dependency>
+    <!-- gRPC uses it at run time. The module descriptor requires it, so applications need it to compile too. -->
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- For the server of the tests, and its certificates. -->
+    <!-- For the servers of the tests, and their certificates. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
@@ -69,7 +54,8 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>wal</artifactId>
+      <artifactId>kvstore-embedded</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -91,137 +77,21 @@
 
   <build>
     <plugins>
-      <!-- Deletes the previous build's jars. Maven installs by hard link, so overwriting one would change the installed library, and shading
-           would pick up stale classes and sources. -->
       <plugin>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>earlier-jars</id>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <phase>prepare-package</phase>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.directory}</directory>
-                  <includes>
-                    <include>*.jar</include>
-                  </includes>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
         <configuration>
-          <archive>
-            <addMavenDescriptor>false</addMavenDescriptor>
-          </archive>
+          <sources>
+            <source>${root}/store/client/src/main/java</source>
+            <source>${root}/common/protocol/target/generated-sources/protobuf</source>
+          </sources>
         </configuration>
-      </plugin>
-      <!-- The test program's class path has only these libraries and the jar. -->
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>libraries</id>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <phase>prepare-package</phase>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <excludeGroupIds>kvstore</excludeGroupIds>
-              <outputFile>${project.build.directory}/libraries.classpath</outputFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Bundles the classes of our modules that a client needs. Libraries remain dependencies. -->
-      <plugin>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>client</id>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <artifactSet>
-                <includes>
-                  <include>kvstore:*</include>
-                </includes>
-              </artifactSet>
-              <relocations combine.self="override" />
-              <createSourcesJar>true</createSourcesJar>
-              <dependencyReducedPomLocation>${project.build.directory}/dependency-reduced-pom.xml</dependencyReducedPomLocation>
-              <filters>
-                <!-- A wildcard would match this module too, whose sources the plugin would then try to download. -->
-                <filter>
-                  <artifact>kvstore:protocol</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:view</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:common</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                    <exclude>kvstore/io/sim/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:base</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:client</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <manifestEntries>
-                    <Automatic-Module-Name>kvstore.client</Automatic-Module-Name>
-                    <Implementation-Version>${project.version}</Implementation-Version>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../store/view/src/main/java;${project.basedir}/../store/client/src/main/java</sourcepath>
-          <sourceFileIncludes>
-            <include>kvstore/*.java</include>
-            <include>kvstore/view/*.java</include>
-            <include>kvstore/explain/*.java</include>
-            <include>kvstore/io/*.java</include>
-            <include>kvstore/watch/*.java</include>
+          <sourcepath>${root}/common/src/main/java;${root}/store/view/src/main/java;${root}/store/client/src/main/java</sourcepath>
+          <sourceFileIncludes combine.children="append">
             <include>kvstore/cluster/recipes/*.java</include>
             <include>kvstore/net/*.java</include>
             <include>kvstore/net/link/Authentication.java</include>
@@ -230,51 +100,35 @@
           </sourceFileIncludes>
         </configuration>
       </plugin>
-      <!-- The installed POM references no parent and none of our modules, so it is self-contained. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>pom</id>
-            <goals>
-              <goal>flatten</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <flattenMode>oss</flattenMode>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <!-- The flattened POM changes the base directory to "target". -->
           <workingDirectory>${maven.multiModuleProjectDirectory}/client</workingDirectory>
           <systemPropertyVariables>
             <client.jar>${project.build.directory}/${project.build.finalName}.jar</client.jar>
-            <maven.home>${maven.home}</maven.home>
           </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <id>jar</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Installed even if -Dmaven.install.skip says that the other modules are not. -->
-      <plugin>
-        <artifactId>maven-install-plugin</artifactId>
-        <configuration>
-          <skip>false</skip>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Generates the protocol's sources first. A profile keeps this dependency out of the installed POM. -->
+    <profile>
+      <id>bundled-modules</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>kvstore</groupId>
+          <artifactId>client</artifactId>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -3,11 +3,12 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>kvstore</groupId>
-    <artifactId>kvstore</artifactId>
+    <artifactId>library</artifactId>
     <version>0.9.0</version>
+    <relativePath>../packages/library/pom.xml</relativePath>
   </parent>
   <artifactId>kvstore-embedded</artifactId>
-  <name>Embedded library: the API and all engines</name>
+  <name>Embedded library: all engines</name>
 
   <properties>
     <!-- The unit tests are shorter than the start of a second JVM. -->
@@ -17,27 +18,24 @@
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>common</artifactId>
+      <artifactId>kvstore-api</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>base</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>wal</artifactId>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>lsm</artifactId>
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
     </dependency>
     <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>leveled</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>view</artifactId>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -53,170 +51,46 @@
 
   <build>
     <plugins>
-      <!-- Deletes the previous build's jars. Maven installs by hard link, so overwriting one would change the installed library, and shading
-           would pick up stale classes and sources. -->
-      <plugin>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>earlier-jars</id>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <phase>prepare-package</phase>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.directory}</directory>
-                  <includes>
-                    <include>*.jar</include>
-                  </includes>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <addMavenDescriptor>false</addMavenDescriptor>
-          </archive>
-        </configuration>
-      </plugin>
-      <!-- The classes of our modules, with the engines' service files merged. Libraries stay dependencies. -->
-      <plugin>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>embedded</id>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <artifactSet>
-                <includes>
-                  <include>kvstore:*</include>
-                </includes>
-              </artifactSet>
-              <relocations combine.self="override" />
-              <createSourcesJar>true</createSourcesJar>
-              <dependencyReducedPomLocation>${project.build.directory}/dependency-reduced-pom.xml</dependencyReducedPomLocation>
-              <promoteTransitiveDependencies>true</promoteTransitiveDependencies>
-              <filters>
-                <!-- A wildcard would match this module too, whose sources the plugin would then try to download. -->
-                <filter>
-                  <artifact>kvstore:common</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:base</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:wal</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:lsm</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:leveled</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:view</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <manifestEntries>
-                    <Automatic-Module-Name>kvstore</Automatic-Module-Name>
-                    <Implementation-Version>${project.version}</Implementation-Version>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <!-- The packages of the types that appear in the API. -->
-          <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../store/view/src/main/java</sourcepath>
-          <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.txn:kvstore.optimistic:kvstore.twophase:kvstore.serializable:kvstore.io.sim</excludePackageNames>
-        </configuration>
-      </plugin>
-      <!-- The installed POM references no parent and none of our modules, so it is self-contained. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>pom</id>
-            <goals>
-              <goal>flatten</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <flattenMode>oss</flattenMode>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <configuration>
+          <sources>
+            <source>${root}/store/wal/src/main/java</source>
+            <source>${root}/store/lsm/src/main/java</source>
+            <source>${root}/store/leveled/src/main/java</source>
+          </sources>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <!-- The flattened POM changes the base directory to "target". -->
           <workingDirectory>${maven.multiModuleProjectDirectory}/embedded</workingDirectory>
           <systemPropertyVariables>
             <embedded.jar>${project.build.directory}/${project.build.finalName}.jar</embedded.jar>
-            <maven.home>${maven.home}</maven.home>
           </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <id>jar</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Installed even if -Dmaven.install.skip says that the other modules are not. -->
-      <plugin>
-        <artifactId>maven-install-plugin</artifactId>
-        <configuration>
-          <skip>false</skip>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Builds and checks the engines first. A profile keeps this dependency out of the installed POM. -->
+    <profile>
+      <id>bundled-modules</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>kvstore</groupId>
+          <artifactId>leveled</artifactId>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

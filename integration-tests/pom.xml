@@ -185,6 +185,20 @@
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only so that the libraries are packaged before ModulePathIT runs. -->
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>kvstore-client</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

@@ -5,8 +5,9 @@
   <artifactId>parent</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <!-- A template: kvstore.programs.MavenApplication adds the library and the source of the application. -->
+  <!-- A template: kvstore.programs.MavenApplication adds the libraries and the source of the application. -->
   <modules>
+    <module>api</module>
     <module>library</module>
     <module>app</module>
   </modules>

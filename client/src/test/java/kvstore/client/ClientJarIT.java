@@ -7,17 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -34,9 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the jar and POM of {@code kvstore:kvstore-client}, as Maven installs them. */
 class ClientJarIT {
     private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]+)</artifactId>");
-
-    /** Matches the internal name of a kvstore class, as it appears in a class file. */
-    private static final Pattern OUR_CLASS = Pattern.compile("kvstore(/[a-z0-9]+)*/[A-Z][A-Za-z0-9]*");
 
     private static final Path JAR = Path.of(System.getProperty("client.jar", ""));
 
@@ -74,43 +67,28 @@ class ClientJarIT {
         }
     }
 
-    /** A missing class might otherwise go unnoticed until a rare path, such as a retry, needs it. */
     @Test
-    void jarHasEveryClassOfOursThatTheClientAndTheRecipesUse() throws IOException {
-        Map<String, String> files = files(JAR);
-        Deque<String> waiting = new ArrayDeque<>(List.of("kvstore/net/KvClient", "kvstore/net/Login"));
-        files.keySet().stream()
-                .filter(name -> name.contains("/recipes/"))
-                .forEach(name -> waiting.add(name.replace(".class", "")));
-        Set<String> used = new TreeSet<>(waiting);
+    void jarIsAModuleThatExportsOnlySupportedPackages() {
+        ModuleDescriptor module =
+                ModuleFinder.of(JAR).findAll().iterator().next().descriptor();
 
-        while (!waiting.isEmpty()) {
-            String name = waiting.remove();
-            assertThat(files.keySet())
-                    .as("the jar, whose classes client/pom.xml chooses")
-                    .contains(name + ".class");
-            files.entrySet().stream()
-                    .filter(file -> file.getKey().equals(name + ".class")
-                            || file.getKey().startsWith(name + "$"))
-                    .flatMap(
-                            file -> OUR_CLASS.matcher(file.getValue()).results().map(MatchResult::group))
-                    .filter(used::add)
-                    .forEach(waiting::add);
-        }
-
-        assertThat(used).contains("kvstore/cluster/recipes/Lock", "kvstore/net/ClusterStore");
+        assertThat(module.name()).isEqualTo("kvstore.client");
+        assertThat(module.exports())
+                .extracting(ModuleDescriptor.Exports::source)
+                .containsExactlyInAnyOrder(
+                        "kvstore.cluster.recipes", "kvstore.net", "kvstore.net.link", "kvstore.net.v1");
     }
 
     @Test
     void jarHasNoServerAndNoLibrary() throws IOException {
         assertThat(files(JAR).keySet())
-                .allMatch(name -> name.startsWith("kvstore/") || name.equals("META-INF/MANIFEST.MF"))
+                .allMatch(name -> name.startsWith("kvstore/") || name.matches("META-INF/MANIFEST.MF|module-info.class"))
                 .noneMatch(
                         name -> name.matches("kvstore/net/(KvServer|server/|redis/).*|kvstore/cluster/(?!recipes/).*"));
     }
 
     @Test
-    void pomNeedsNothingOfOursAndNoRatis() throws IOException {
+    void pomNeedsOnlyOurApiAndNoRatis() throws IOException {
         String pom = Files.readString(JAR.resolveSibling(".flattened-pom.xml"));
 
         assertThat(pom).doesNotContain("<parent>");
@@ -119,6 +97,8 @@ class ClientJarIT {
                         .map(found -> found.group(1)))
                 .containsExactlyInAnyOrder(
                         "kvstore-client",
+                        "kvstore-api",
+                        "gson",
                         "protobuf-java",
                         "grpc-netty-shaded",
                         "grpc-protobuf",

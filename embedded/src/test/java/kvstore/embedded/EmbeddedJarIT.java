@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import kvstore.StorageEngine;
+import kvstore.programs.Libraries;
 import org.junit.jupiter.api.Test;
 
 /** Checks the jar and POM of {@code kvstore:kvstore-embedded}, as Maven installs them. */
@@ -26,8 +27,9 @@ class EmbeddedJarIT {
     @Test
     void jarHasNothingThatAnApplicationCouldHaveItself() throws IOException {
         assertThat(entries(JAR))
-                .contains("kvstore/StorageEngine.class")
+                .contains("kvstore/leveled/LeveledEngine.class")
                 .allMatch(name -> name.startsWith("kvstore/")
+                        || name.equals("module-info.class")
                         || name.equals("META-INF/MANIFEST.MF")
                         || name.equals("META-INF/services/kvstore.StorageEngine"));
     }
@@ -56,11 +58,29 @@ class EmbeddedJarIT {
                 ModuleFinder.of(JAR).findAll().iterator().next().descriptor();
 
         assertThat(module.name()).isEqualTo("kvstore");
-        assertThat(module.provides()).hasSize(1);
+        assertThat(module.isAutomatic()).isFalse();
+        assertThat(module.exports()).allMatch(ModuleDescriptor.Exports::isQualified);
+        assertThat(module.provides())
+                .singleElement()
+                .satisfies(engines -> assertThat(engines.providers()).hasSameSizeAs(StorageEngine.all()));
     }
 
     @Test
-    void pomDependsOnlyOnThirdPartyLibraries() throws IOException {
+    void sharedModuleExportsOnlySupportedPackages() {
+        ModuleDescriptor module = ModuleFinder.of(Libraries.jar("api"))
+                .findAll()
+                .iterator()
+                .next()
+                .descriptor();
+
+        assertThat(module.exports())
+                .filteredOn(exports -> !exports.isQualified())
+                .extracting(ModuleDescriptor.Exports::source)
+                .containsExactlyInAnyOrder("kvstore", "kvstore.explain", "kvstore.io", "kvstore.view", "kvstore.watch");
+    }
+
+    @Test
+    void pomDependsOnlyOnTheApiAndThirdPartyLibraries() throws IOException {
         String pom = Files.readString(JAR.resolveSibling(".flattened-pom.xml"));
 
         assertThat(pom).doesNotContain("<parent>");
@@ -68,7 +88,7 @@ class EmbeddedJarIT {
                         .results()
                         .map(found -> found.group(1)))
                 .containsExactlyInAnyOrder(
-                        "kvstore-embedded", "slf4j-api", "lz4-java", "zstd-jni", "caffeine", "jspecify");
+                        "kvstore-embedded", "kvstore-api", "slf4j-api", "lz4-java", "zstd-jni", "caffeine", "jspecify");
     }
 
     @Test
@@ -84,8 +104,7 @@ class EmbeddedJarIT {
 
     @Test
     void sourcesAndDocumentationOfTheApiComeWithIt() throws IOException {
-        assertThat(entries(beside("sources")))
-                .contains("kvstore/StorageEngine.java", "kvstore/leveled/LeveledEngine.java");
+        assertThat(entries(beside("sources"))).contains("module-info.java", "kvstore/leveled/LeveledEngine.java");
         assertThat(entries(beside("javadoc")))
                 .contains("kvstore/StorageEngine.html", "kvstore/view/KeySpace.html", "kvstore/view/StoreMap.html");
     }

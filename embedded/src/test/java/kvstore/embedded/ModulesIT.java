@@ -6,14 +6,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import kvstore.programs.Libraries;
 import kvstore.programs.Programs;
-import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Project;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,13 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the library on the module path, and on a runtime without optional modules. */
 @LongTest
 class ModulesIT {
-    private static final String LIBRARIES = Stream.concat(
-                    Stream.of(System.getProperty("embedded.jar", "")),
-                    Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                            .filter(entry -> new File(entry)
-                                    .getName()
-                                    .matches("(slf4j-api|caffeine|lz4-java|zstd-jni|jspecify)-.*")))
-            .collect(Collectors.joining(File.pathSeparator));
+    private static final String MODULE_PATH = "classes" + File.pathSeparator + Libraries.path("embedded");
 
     private static final String PROGRAM = """
             package notes;
@@ -40,7 +33,8 @@ class ModulesIT {
             public class Main {
                 public static void main(String[] args) throws Exception {
                     for (StorageEngine engine : StorageEngine.all()) {
-                        for (Compression compression : Compression.values()) {
+                        for (String argument : args) {
+                            Compression compression = Compression.valueOf(argument);
                             String name = engine.name() + "-" + compression.name();
                             TableOptions tables = TableOptions.DEFAULTS.withCompression(compression);
                             try (var store = engine.open(Path.of(name), StoreOptions.defaults().withTables(tables))) {
@@ -71,7 +65,12 @@ class ModulesIT {
         Path descriptor = Files.writeString(directory.resolve("module-info.java"), module.group());
         Path main = Files.writeString(directory.resolve("Main.java"), PROGRAM);
         String[] arguments = {
-            "-p", LIBRARIES, "-d", directory.resolve("classes").toString(), descriptor.toString(), main.toString()
+            "-p",
+            Libraries.path("embedded"),
+            "-d",
+            directory.resolve("classes").toString(),
+            descriptor.toString(),
+            main.toString()
         };
         assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments))
                 .isZero();
@@ -79,21 +78,64 @@ class ModulesIT {
 
     @Test
     void documentedModuleResolvesEverythingThatTheEnginesUse() throws IOException {
-        assertThat(java("-p", "classes" + File.pathSeparator + LIBRARIES, "-m", "notes/notes.Main"))
+        assertThat(java(
+                        "--add-modules=org.lz4.java",
+                        "--enable-native-access=org.lz4.java,com.github.luben.zstd_jni",
+                        "-Xlog:library",
+                        "-p",
+                        MODULE_PATH,
+                        "-m",
+                        "notes/notes.Main",
+                        "LZ4",
+                        "ZSTD"))
                 .contains("leveled-LZ4 1000", "leveled-ZSTD 1000")
+                .anyMatch(line -> line.contains("liblz4-java"))
+                .noneMatch(line -> line.startsWith("WARNING"))
                 .doesNotContain("module jdk.unsupported");
     }
 
     @Test
-    void enginesWorkWithoutFlightRecorder() throws IOException {
-        assertThat(java("--limit-modules", "java.se", "-cp", "classes" + File.pathSeparator + LIBRARIES, "notes.Main"))
-                .contains("map-LZ4 1000", "lsm-LZ4 1000", "leveled-LZ4 1000")
-                .doesNotContain("module jdk.jfr");
+    void enginesPrintNothingWithoutJvmOptions() throws IOException {
+        assertOnlyTheProgramPrints(java("-p", MODULE_PATH, "-m", "notes/notes.Main", "LZ4"));
     }
 
-    /** Returns the lines of the output. Verification is on, because the verifier loads classes. */
+    @Test
+    void enginesWorkOnTheClassPathWithoutFlightRecorder() throws IOException {
+        List<String> printed = java("--limit-modules", "java.se", "-cp", MODULE_PATH, "notes.Main", "LZ4");
+
+        assertOnlyTheProgramPrints(printed);
+        assertThat(printed).doesNotContain("module jdk.jfr");
+    }
+
+    @Test
+    void jlinkBuildsARuntimeThatNeedsOnlyJavaBase() throws IOException {
+        Programs.run(directory, tool("jlink"), "-p", MODULE_PATH, "--add-modules", "notes", "--output", "image");
+
+        List<String> printed = run(directory.resolve("image/bin/java").toString(), "-m", "notes/notes.Main", "LZ4");
+
+        assertOnlyTheProgramPrints(printed);
+        assertThat(printed)
+                .filteredOn(line -> line.matches("module (java|jdk)\\..*"))
+                .containsExactly("module java.base");
+    }
+
+    private static void assertOnlyTheProgramPrints(List<String> printed) {
+        assertThat(printed)
+                .filteredOn(line -> !line.startsWith("module "))
+                .containsExactly("map-LZ4 1000", "lsm-LZ4 1000", "leveled-LZ4 1000");
+    }
+
+    private static String tool(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
     private List<String> java(String... arguments) throws IOException {
-        List<String> command = ShortLivedJvm.command("-XX:+BytecodeVerificationRemote");
+        return run(tool("java"), arguments);
+    }
+
+    /** Returns the lines of the output. Unlike other test JVMs, this one verifies classes and has no native access. */
+    private List<String> run(String java, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(arguments));
         return Programs.run(directory, command.toArray(String[]::new)).lines().toList();
     }

@@ -55,7 +55,8 @@ class ModulesTest {
     @ParameterizedTest
     @MethodSource("storeAndLibraries")
     void mainCodeOfTheStoreDependsOnNoWeek(String module) throws Exception {
-        List<String> allowed = new ArrayList<>(List.of(module.equals("store/admin") ? "cli" : "kvstore-embedded"));
+        List<String> allowed =
+                new ArrayList<>(List.of("kvstore-api", module.equals("store/admin") ? "cli" : "kvstore-embedded"));
         storeAndLibraries().forEach(other -> allowed.add(other.replaceFirst(".*/", "")));
 
         assertThat(dependencies(module, MAIN)).isSubsetOf(allowed);

@@ -152,6 +152,7 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
         java.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Redirects JVM warnings to stderr. On stdout, one would be mistaken for the line that triggers the kill.
         java.addAll(List.of("-Xlog:disable", "-Xlog:all=warning:stderr"));
+        java.add("--enable-native-access=ALL-UNNAMED"); // as in ./kv; otherwise LZ4 runs in Java
         java.addAll(jvmArguments);
         return java;
     }

@@ -33,12 +33,8 @@ public record MavenApplication(String classPath) {
                 Files.createDirectories(directory.resolve("app/src/main/java/app"))
                         .resolve("Main.java"),
                 source);
-        try (FileSystem jar = FileSystems.newFileSystem(library)) {
-            copy(jar.getPath("/"), directory.resolve("library/target/classes"));
-        }
-        String pom = Files.readString(library.resolveSibling(".flattened-pom.xml"));
-        Files.writeString(
-                directory.resolve("library/pom.xml"), pom.replace("</modelVersion>", "</modelVersion>" + PARENT));
+        addModule(Libraries.jar("api"), directory.resolve("api"));
+        String pom = addModule(library, directory.resolve("library"));
 
         Path maven = Path.of(System.getProperty("maven.home"), "bin", File.separatorChar == '/' ? "mvn" : "mvn.cmd");
         ProcessBuilder build = new ProcessBuilder(
@@ -59,6 +55,16 @@ public record MavenApplication(String classPath) {
         return new MavenApplication(target.resolve("app-1.jar")
                 + File.pathSeparator
                 + Files.readString(target.resolve("libraries.classpath")));
+    }
+
+    /** Makes a module of a library's classes and its published POM, and returns that POM. */
+    private static String addModule(Path library, Path module) throws IOException {
+        try (FileSystem jar = FileSystems.newFileSystem(library)) {
+            copy(jar.getPath("/"), module.resolve("target/classes"));
+        }
+        String pom = Files.readString(library.resolveSibling(".flattened-pom.xml"));
+        Files.writeString(module.resolve("pom.xml"), pom.replace("</modelVersion>", "</modelVersion>" + PARENT));
+        return pom;
     }
 
     private static String firstElement(String xml, String name) {
