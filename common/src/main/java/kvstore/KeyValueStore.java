@@ -12,6 +12,7 @@ import kvstore.explain.Outcome;
 import kvstore.explain.Trace;
 import kvstore.internal.RangeDeletes;
 import kvstore.internal.Retries;
+import kvstore.internal.TransactionCounters;
 import kvstore.internal.Transactions;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,9 @@ public interface KeyValueStore extends Reader, Closeable {
             throws IOException {
         Objects.requireNonNull(body, "body");
         return Retries.run(timeout, retries -> {
+            if (retries.isRetrying()) {
+                TransactionCounters.countRetry(this);
+            }
             try (StoreTransaction transaction = beginTransaction(retries.remaining())) {
                 T result = retries.runBody(body, transaction);
                 transaction.commit();

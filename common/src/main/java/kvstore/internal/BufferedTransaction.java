@@ -136,6 +136,9 @@ final class BufferedTransaction implements StoreTransaction {
             openCursors.forEach(TransactionCursor::recordSeen);
             WriteBatchInternal.operations(writes.batch()).commitBy(deadline);
             store.writeIf(new ReadSet(snapshot, reads.merged()), writes.batch());
+        } catch (ConflictException e) {
+            TransactionCounters.countConflict(store);
+            throw e;
         }
     }
 
@@ -193,6 +196,7 @@ final class BufferedTransaction implements StoreTransaction {
     void checkNotReserved() throws ConflictException {
         for (ReadSet.Read read : reads.merged()) {
             if (RetryQueue.isReserved(queueOf(read)) && writes.changes(read.range())) {
+                TransactionCounters.countConflict(store);
                 throw new ConflictException(read.range());
             }
         }

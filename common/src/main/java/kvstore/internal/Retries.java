@@ -26,6 +26,7 @@ public final class Retries {
     private final Deadline deadline;
     private Duration remaining;
     private long backoffNanos;
+    private boolean retrying;
     private @Nullable BufferedTransaction transaction;
     private RetryQueue.@Nullable Turn turn;
 
@@ -64,6 +65,7 @@ public final class Retries {
                 throw new TransactionTimeoutException(deadline.timeout(), conflicts - 1, last);
             } catch (ConflictException conflict) {
                 last = conflict;
+                retrying = true;
                 awaitRetry(conflict);
                 remaining = Duration.ofNanos(deadline.remainingNanos());
                 if (!remaining.isPositive()) {
@@ -71,6 +73,11 @@ public final class Retries {
                 }
             }
         }
+    }
+
+    /** Returns whether an earlier attempt has conflicted. */
+    public boolean isRetrying() {
+        return retrying;
     }
 
     /** Returns the timeout of the current attempt. */

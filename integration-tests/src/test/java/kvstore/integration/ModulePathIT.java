@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the manual's catalog service as one Java module that requires both the embedded library and the client. */
 class ModulePathIT {
     private static final Pattern EXAMPLE = Pattern.compile(
-            "(?s)<!-- file: Packages.java -->\n```java\n(?<imports>(import [^\n]+\n)+)(?<body>.*?)```\s+```console\n[^\n]+\n(?<output>.*?)```");
+            "(?s)<!-- file: Packages.java -->\n```java\n(?<imports>(import [^\n]+\n)+)(?<body>.*?)```\n+```console\n[^\n]+\n(?<output>.*?)```");
 
     @TempDir
     private static Path directory;

@@ -20,6 +20,8 @@ import kvstore.StoreOptions;
 import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a {@link ForwardingStore} keeps of the store that it decorates. */
 class DecoratedStoreTest {
@@ -75,6 +77,25 @@ class DecoratedStoreTest {
 
             assertThat(auditing.sizes).containsExactly(1);
             assertThat(store.get(KEY)).isEqualTo(KEY);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"map", "lsm", "leveled"})
+    void statisticsCountTheConflictsAndRetriesOfADecorator(String engine) throws IOException {
+        try (KeyValueStore store = new Auditing(open(engine));
+                StoreTransaction manual = store.beginTransaction()) {
+            putIfAbsent(manual);
+            store.runInTransaction(transaction -> {
+                if (transaction.get(KEY) == null) {
+                    store.put(KEY, KEY); // makes both transactions conflict
+                }
+                transaction.put(KEY, new byte[0]);
+            });
+            assertThatThrownBy(manual::commit).isInstanceOf(ConflictException.class);
+
+            assertThat(store.stats().value("transaction_conflicts")).hasValue(2);
+            assertThat(store.stats().value("transaction_retries")).hasValue(1);
         }
     }
 

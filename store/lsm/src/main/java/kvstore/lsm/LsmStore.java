@@ -31,6 +31,7 @@ import kvstore.files.CheckpointDirectory;
 import kvstore.internal.ExpiryClock;
 import kvstore.internal.RangeDeletes;
 import kvstore.internal.ResourcePool;
+import kvstore.internal.TransactionCounters;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.io.Closing;
 import kvstore.wal.CommitValidator;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @see kvstore.simple.lsm.SimpleLsm the simple version, to read first
  */
-public final class LsmStore implements LocalStore, ExpiryClock, RangeDeletes.Tombstones {
+public final class LsmStore implements LocalStore, ExpiryClock, RangeDeletes.Tombstones, TransactionCounters.Owner {
     private final DataDirectory directory;
     private final StoreOptions options;
     private final TableLayout layout;
@@ -54,6 +55,7 @@ public final class LsmStore implements LocalStore, ExpiryClock, RangeDeletes.Tom
     private final CurrentView view;
     private final TableLayer tables;
     private final CommitValidator validator;
+    private final TransactionCounters transactions = new TransactionCounters();
     private final WritePath writes;
     private final long tornTailBytes;
 
@@ -417,9 +419,14 @@ public final class LsmStore implements LocalStore, ExpiryClock, RangeDeletes.Tom
     }
 
     @Override
+    public TransactionCounters transactionCounters() {
+        return transactions;
+    }
+
+    @Override
     public StoreStats stats() {
         writes.checkOpen();
-        return writes.stats(tornTailBytes);
+        return transactions.addTo(writes.stats(tornTailBytes));
     }
 
     @Override

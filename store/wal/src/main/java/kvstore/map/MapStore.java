@@ -29,6 +29,7 @@ import kvstore.files.Inventory;
 import kvstore.files.InventoryFile;
 import kvstore.internal.ExpiryClock;
 import kvstore.internal.RangeDeletes;
+import kvstore.internal.TransactionCounters;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.io.Closing;
 import kvstore.wal.CommitSteps;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * requires it, applies the group to the map and publishes it to readers. Reads use only the map. The
  * {@link RewriteScheduler} bounds the size of the log.
  */
-final class MapStore implements KeyValueStore, ExpiryClock {
+final class MapStore implements KeyValueStore, ExpiryClock, TransactionCounters.Owner {
     private final DataDirectory directory;
     private final StoreOptions options;
     private final VersionedMap map = new VersionedMap();
@@ -60,6 +61,7 @@ final class MapStore implements KeyValueStore, ExpiryClock {
     private final LeakDetector leaks;
     private final Expiry expiry;
     private final CommitValidator validator;
+    private final TransactionCounters transactions = new TransactionCounters();
     private final InventoryFile inventory;
     private final long tornTailBytes;
     private final @Nullable IntervalSync intervalSync;
@@ -285,9 +287,14 @@ final class MapStore implements KeyValueStore, ExpiryClock {
     }
 
     @Override
+    public TransactionCounters transactionCounters() {
+        return transactions;
+    }
+
+    @Override
     public StoreStats stats() {
         checkOpen();
-        return StoreStats.of(map.memoryBytes(), 0)
+        StoreStats stats = StoreStats.of(map.memoryBytes(), 0)
                 .with("entries", map.liveEntries(), "entries")
                 .with("payload_size", map.livePayloadBytes(), "bytes")
                 .with("log_size", log.size(), "bytes")
@@ -298,6 +305,7 @@ final class MapStore implements KeyValueStore, ExpiryClock {
                 .with("open_views", map.pinned(), "snapshots and cursors")
                 .with("background_work", rewriter.isBusy() ? 1 : 0, "(1: yes)")
                 .with("writes_stopped", latch.failed() ? 1 : 0, "(1: yes)");
+        return transactions.addTo(stats);
     }
 
     @Override
