@@ -87,7 +87,6 @@ record Origins(Week week, Path root) {
                 Exercises.sources(root.resolve(origin.directory), "").forEach(file -> names.add(prefix(origin) + file));
             }
         }
-        names.removeIf(name -> name.endsWith("/module-info.java")); // a copy combines modules, on the class path
         return List.copyOf(names);
     }
 
