@@ -25,7 +25,7 @@ final class StoreServiceRules {
     /** The other default methods that a wrapper inherits on purpose. */
     private static final Map<String, List<String>> INHERITED = Map.of(
             // This is already the view for one caller. Like the next three, it wraps only cluster nodes, which serve
-            // all keys, and cannot clear them in one write.
+            // all keys. They receive a flush as a write.
             "CallerIdentityService",
             List.of("as", "asShard", "clear"),
             "AuthorizedService",
@@ -33,7 +33,7 @@ final class StoreServiceRules {
             "Measured",
             List.of("asShard", "clear"),
             "RetryingService",
-            List.of("asShard", "clear"),
+            List.of("asShard"),
             // The wrapped local store has no shards or per-caller views. All snapshots must pass the check in
             // snapshot().
             "QuorumReads",

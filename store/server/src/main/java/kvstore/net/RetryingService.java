@@ -26,6 +26,7 @@ import kvstore.net.client.WriteNumbers;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.Workers;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
@@ -131,6 +132,19 @@ public final class RetryingService implements StoreService, Closeable {
     @Override
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver receiver) {
         return service.watch(request, receiver);
+    }
+
+    /** Sends the write as a node, because no client may send it. */
+    @Override
+    public CompletableFuture<Boolean> clear() {
+        StoreService asNode = client.service.as(new Caller("", true, Claim.NODE));
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        new RetryingService(asNode, timeout, clock, client, connection)
+                .ask(List.of(Request.newBuilder().setWrite(ClearWrite.create()).build()), reply::complete);
+        return reply.thenCompose(done -> done.hasFailure() && !isFailure(done, Reason.UNSUPPORTED)
+                ? CompletableFuture.failedFuture(new RefusedException(
+                        done.getFailure().getReason(), done.getFailure().getMessage()))
+                : CompletableFuture.completedFuture(!done.hasFailure()));
     }
 
     @Override

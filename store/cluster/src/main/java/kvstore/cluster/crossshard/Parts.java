@@ -13,6 +13,7 @@ import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Vote;
 import kvstore.net.CrossSlotException;
 import kvstore.net.link.ReadConditions;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Unchanged;
@@ -71,10 +72,12 @@ final class Parts {
         }
         for (Change change : whole.getChangesList()) {
             position++;
-            Draft draft = draftOf.apply(slots.groupOf(change.getKey()));
-            draft.write.addChanges(change);
-            if (change.getKind() == Change.Kind.TOUCH) {
-                draft.positions.add(position);
+            for (PlacedGroup shard : ClearWrite.is(whole) ? slots.groups() : List.of(slots.groupOf(change.getKey()))) {
+                Draft draft = draftOf.apply(shard);
+                draft.write.addChanges(change);
+                if (change.getKind() == Change.Kind.TOUCH) {
+                    draft.positions.add(position);
+                }
             }
         }
         List<Part> participants = new ArrayList<>();

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.net.link.Callbacks;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;
 
@@ -75,6 +76,7 @@ final class StampCheck {
         }
         Set<ByteString> written = new HashSet<>();
         earlier.forEach(write -> addKeys(write, written));
+        isKnown &= earlier.stream().noneMatch(ClearWrite::isIn);
         LogEntry.Builder checked = entry.toBuilder();
         for (int i = 0; i < entry.getWritesCount(); i++) {
             Write write = entry.getWrites(i);
@@ -86,6 +88,7 @@ final class StampCheck {
                 }
             }
             addKeys(write, written);
+            isKnown &= !ClearWrite.isIn(write);
         }
         return checked.build();
     }

@@ -28,6 +28,7 @@ import kvstore.cluster.scatter.MergedWatch;
 import kvstore.cluster.scatter.ScatterGather;
 import kvstore.cluster.scatter.SlotMap;
 import kvstore.cluster.scatter.WriteSplitter;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.cluster.v1.ShardCall;
@@ -39,6 +40,7 @@ import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
 import kvstore.net.link.SnapshotGets;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
@@ -125,7 +127,12 @@ final class ClusterService implements StoreService, Closeable {
             switch (request.getOperationCase()) {
                 case SHARD_CALL -> add(request, request.getGroup(), byGroup);
                 case GET, WRITE, SYNC -> {
-                    if (slots != null && WriteSplitter.needsTwoPhases(request.getWrite(), slots)) {
+                    if (ClearWrite.is(request.getWrite())
+                            && !ClusterVersion.isNewest(groups.first().member().settings())) {
+                        answer.accept(Failures.reply(
+                                request.getId(),
+                                Failures.of(Reason.UNSUPPORTED, "the cluster version is too low for an atomic flush")));
+                    } else if (slots != null && WriteSplitter.needsTwoPhases(request.getWrite(), slots)) {
                         commitAcrossShards(request, slots, answer);
                     } else if (slots == null || !request.getGroup().isEmpty()) {
                         add(request, request.getGroup(), byGroup);

@@ -13,6 +13,7 @@ import kvstore.net.Caller;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
@@ -66,6 +67,8 @@ public final class CallerIdentityService implements StoreService {
                         request.getId(), Failures.of(Reason.UNAVAILABLE, "this node does not know the client's ID")));
             } else if (ExtensionState.isCommand(request.getWrite()) && !caller.isNode()) {
                 answer.accept(Failures.reply(request.getId(), Failures.of(ClusterLimits.notAKey())));
+            } else if (ClearWrite.is(request.getWrite()) && !caller.isNode()) {
+                answer.accept(Failures.reply(request.getId(), Failures.of(ClusterLimits.clearsAll())));
             } else if (request.hasShardCall() && !caller.isNode()) {
                 answer.accept(Failures.reply(request.getId(), Failures.of(Reason.DENIED, REFUSAL)));
             } else {

@@ -11,6 +11,7 @@ import kvstore.cluster.state.ExtensionState;
 import kvstore.net.Slots;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SingleShard;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.store.WriteRules;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
@@ -39,6 +40,9 @@ public final class ClusterLimits {
             return; // the extension validates its commands
         }
         checkNumbers(write);
+        if (ClearWrite.is(write)) {
+            return;
+        }
         write.getConditionsList().forEach(ClusterLimits::check);
         write.getChangesList().forEach(ClusterLimits::check);
         // The node adds the caller and user fields, so they do not count toward the client's size limit.
@@ -113,6 +117,9 @@ public final class ClusterLimits {
             throw new IllegalArgumentException(
                     "only nodes write the steps of a two-phase commit; send a batch instead");
         }
+        if (change.getKind() == Change.Kind.CLEAR) {
+            throw clearsAll();
+        }
         if (change.getKind() == Change.Kind.UNRECOGNIZED) {
             throw new UnsupportedOperationException(
                     "this node is older than the client and does not know such a change");
@@ -123,6 +130,12 @@ public final class ClusterLimits {
     /** Returns the error for a client that sends an extension's command. */
     static IllegalArgumentException notAKey() {
         return new IllegalArgumentException("an etcd request cannot be written as a key; send it to the etcd port");
+    }
+
+    /** Returns the error for a client that sends the change that deletes all keys. */
+    static IllegalArgumentException clearsAll() {
+        return new IllegalArgumentException(
+                "only nodes write the deletion of all keys; send FLUSHDB to the Redis port");
     }
 
     private static void checkKey(ByteString key) {

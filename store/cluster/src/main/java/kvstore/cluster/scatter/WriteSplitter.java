@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.net.link.ReadConditions;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Request;
@@ -22,7 +23,7 @@ public final class WriteSplitter {
             // retry of a commit that was applied before.
             return write.getReadPointsCount() > 0;
         }
-        return !isApart(write) && spansShards(write, slots);
+        return ClearWrite.is(write) || (!isApart(write) && spansShards(write, slots));
     }
 
     /** Returns the request for each shard, for a write that does not {@linkplain #needsTwoPhases need two phases}. */

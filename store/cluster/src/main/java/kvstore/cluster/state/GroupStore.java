@@ -75,7 +75,7 @@ public final class GroupStore implements Closeable {
     private final ExtensionState extension;
     private volatile Position position;
 
-    /** Replaced by a restore, after which no watch can resume. */
+    /** Replaced by a restore or a flush, after which no watch can resume. */
     private volatile RecentChanges changes;
 
     /** The expiry time of the newest log entry, set before its batch is written. */
@@ -205,18 +205,18 @@ public final class GroupStore implements Closeable {
         if (placed) {
             division.save(entry.getPlacement(), batch);
         }
-        history.begin(batch);
+        history.begin(batch, entries.isCleared());
         Progress after = writeBatch(term, index, before.getClients() + entry.getNewClients());
         // Keys that are due but not yet removed disappear without a change, as do those of a new shard.
         boolean changesAll = division.slots().isAll() || isDividedBy(entry) || entries.hasExpired();
-        history.add(index, changesAll || entry.hasRestore());
+        history.add(index, changesAll || entry.hasRestore() || entries.isCleared());
         locks.end();
         entries.end();
         extension.end();
         settings.use();
         restore.use();
         extension.follow(settings, after.getRestoring());
-        if (before.getRestoring() && !after.getRestoring()) {
+        if (entries.isCleared() || (before.getRestoring() && !after.getRestoring())) {
             changes = RecentChanges.sharingMemory(after.getRevision());
         }
         if (placed) {

@@ -12,6 +12,7 @@ import kvstore.cluster.v1.Prepared;
 import kvstore.codec.OperationCursor;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.net.store.ChangeStamps;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Change;
 
 /**
@@ -60,9 +61,17 @@ public final class KeyHistory {
         return stamps.of(key);
     }
 
-    /** Call before the batch of a log entry is written. */
-    void begin(WriteBatch batch) {
+    /**
+     * Call before the batch of a log entry is written.
+     *
+     * @param clears whether it deletes all keys
+     */
+    void begin(WriteBatch batch, boolean clears) {
         applying = new ArrayList<>();
+        if (clears) {
+            stamps.beginAll();
+            return;
+        }
         OperationCursor operation = new OperationCursor().reset(WriteBatchInternal.operations(batch));
         while (operation.next()) {
             if (operation.bytes()[operation.keyOffset()] == StoredEntry.ENTRY) {
@@ -107,6 +116,9 @@ public final class KeyHistory {
         ChangedKeys.Builder changed = ChangedKeys.newBuilder();
         long lockedBytes = 0;
         for (Prepared prepared : locks.prepared()) {
+            if (ClearWrite.is(prepared.getPart())) {
+                return ALL;
+            }
             for (Change change : prepared.getPart().getChangesList()) {
                 changed.addKeys(change.getKey());
                 lockedBytes += change.getKey().size() + OVERHEAD_BYTES;

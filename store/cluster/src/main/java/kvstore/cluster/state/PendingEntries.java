@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.net.store.WriteTarget;
 import kvstore.net.v1.Change;
@@ -49,6 +50,10 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
     private final List<RecentChanges.Made> revisions = new ArrayList<>();
 
     private boolean readable;
+
+    /** Whether the current log entry has deleted all stored keys. */
+    private boolean isCleared;
+
     private long clockMillis;
     /** The time by which keys have expired. See {@link LockTable#expiryLimit} for when it lags behind the clock. */
     private long expiryMillis;
@@ -80,6 +85,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         putKeys = null;
         revisions.clear();
         returnedBytes = 0;
+        isCleared = false;
         clockMillis = nowMillis;
         expiryMillis = Math.min(nowMillis, expiryLimit);
         revision = lastRevision;
@@ -129,9 +135,12 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         return firstRevision;
     }
 
-    /** Returns the revisions created by the current log entry. The list is reused for the next entry. */
+    /**
+     * Returns the revisions created by the current log entry, or none if it has deleted all keys, after which watches
+     * start over. The list is reused for the next entry.
+     */
     List<RecentChanges.Made> revisions() {
-        return revisions;
+        return isCleared ? List.of() : revisions;
     }
 
     @Override
@@ -154,6 +163,9 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
     }
 
     private @Nullable StoredEntry stored(ByteString key) throws IOException {
+        if (isCleared && !changed.containsKey(key)) {
+            return null;
+        }
         // exercise week9/conditions
         Optional<StoredEntry> pending = changed.get(key);
         if (pending != null) {
@@ -253,6 +265,19 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         if (putKeys != null) {
             putKeys.add(key);
         }
+    }
+
+    /** Deletes all keys, and returns the new revision. Their records in {@link ExpiryIndex} stay, and are harmless. */
+    long clear() {
+        batch.deleteRange(KeyRange.prefix(new byte[] {StoredEntry.ENTRY}));
+        changed.clear();
+        putKeys = null;
+        isCleared = true;
+        return ++revision;
+    }
+
+    boolean isCleared() {
+        return isCleared;
     }
 
     @Override

@@ -88,7 +88,9 @@ final class ReadValidator {
             StoredEntry entry = entries.find(from);
             var _ = entry == null || comparison.add(from, entry);
         } else {
-            var _ = addPending(from, to, entries, comparison) && addStored(from, to, entries, comparison);
+            var _ = addPending(from, to, entries, comparison)
+                    && !entries.isCleared()
+                    && addStored(from, to, entries, comparison);
         }
         return comparison;
     }

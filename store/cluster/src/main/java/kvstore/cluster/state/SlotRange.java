@@ -7,6 +7,7 @@ import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.net.Slots;
 import kvstore.net.link.ReadConditions;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.ReadPoint;
@@ -78,6 +79,9 @@ record SlotRange(int first, int count) {
     boolean has(Write write) {
         if (isAll()) {
             return true;
+        }
+        if (ClearWrite.is(write)) {
+            return false;
         }
         if (ReadConditions.isCommit(write)) {
             return has(write.getConditions(0).getKey());

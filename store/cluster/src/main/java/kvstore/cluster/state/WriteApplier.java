@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.net.link.ReadConditions;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.store.WriteEvaluator;
 import kvstore.net.store.WriteEvaluator.Refusal;
 import kvstore.net.v1.Change;
@@ -87,7 +88,11 @@ final class WriteApplier {
     /** Applies the changes of a write that has passed {@link #check}. */
     void commit(Write write) throws IOException {
         removeExpired(write);
-        var _ = evaluator.apply(write);
+        var _ = change(write);
+    }
+
+    private long change(Write write) throws IOException {
+        return ClearWrite.is(write) ? entries.clear() : evaluator.apply(write);
     }
 
     private void removeExpired(Write write) throws IOException {
@@ -101,7 +106,7 @@ final class WriteApplier {
     private Outcome judge(Write write) throws IOException {
         removeExpired(write);
         if (WriteEvaluator.isBlind(write)) {
-            return Outcome.done(evaluator.apply(write));
+            return Outcome.done(change(write));
         }
         // exercise week9/conditions
         Refusal<StoredEntry> refusal = evaluator.check(write);

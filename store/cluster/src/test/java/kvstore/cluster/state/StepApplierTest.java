@@ -23,6 +23,7 @@ import kvstore.cluster.v1.Decide;
 import kvstore.cluster.v1.Decision;
 import kvstore.cluster.v1.Resolve;
 import kvstore.cluster.v1.Step;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +75,32 @@ class StepApplierTest {
 
         assertThat(store.value("a")).isEqualTo("2");
         assertThat(store.store().locks().isEmpty()).isTrue();
+    }
+
+    @Test
+    void preparedFlushLocksEveryKeyUntilItIsCommitted() throws IOException {
+        store.once(0, put("a", "1"));
+        store.once(0, prepare(FIRST, ClearWrite.create()));
+
+        assertThat(store.once(0, put("b", "1")).kind()).isEqualTo(Kind.LOCKED);
+        assertThat(store.store().locks().writersOf(bytes("a"))).containsExactly(FIRST);
+        assertThat(store.store()
+                        .history()
+                        .since(store.store().progress().getIndex())
+                        .getAll())
+                .isTrue();
+        assertThat(store.entries()).containsOnlyKeys("a");
+
+        store.once(0, commit(FIRST));
+
+        assertThat(store.entries()).isEmpty();
+    }
+
+    @Test
+    void flushWaitsForAnyPreparedPart() throws IOException {
+        store.once(0, prepare(FIRST, put("a", "1")));
+
+        assertThat(store.once(0, prepare(SECOND, ClearWrite.create())).kind()).isEqualTo(Kind.LOCKED);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 
 /**
  * Detects writes of individual keys, for Redis' {@code WATCH}. Versions cannot do that: an absent key has none, and a
@@ -25,7 +26,7 @@ public final class ChangeStamps {
     // Guarded by this.
     private final Map<ByteString, Long> stamps = new LinkedHashMap<>(16, 0.75f, true);
     private int bytes;
-    private List<ByteString> beingWritten = List.of();
+    private Predicate<ByteString> isBeingWritten = _ -> false;
 
     /** Starts at random, so that the stamps of other replicas and earlier processes do not match. */
     private long last = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
@@ -42,7 +43,7 @@ public final class ChangeStamps {
             return known;
         }
         last++;
-        if (!beingWritten.contains(key)) {
+        if (!isBeingWritten.test(key)) {
             stamps.put(ByteString.copyFrom(key.toByteArray()), last); // the key may be a slice of a large request
             bytes += bytes(key);
             for (Iterator<ByteString> oldest = stamps.keySet().iterator(); bytes > MAX_BYTES; oldest.remove()) {
@@ -59,7 +60,7 @@ public final class ChangeStamps {
 
     /** Removes the stamps of keys before their write can become visible. They get no lasting ones until {@link #end}. */
     public synchronized void begin(List<ByteString> keys) {
-        beingWritten = keys;
+        isBeingWritten = keys::contains;
         for (int i = 0; i < keys.size() && !stamps.isEmpty(); i++) {
             if (stamps.remove(keys.get(i)) != null) {
                 bytes -= bytes(keys.get(i));
@@ -67,8 +68,15 @@ public final class ChangeStamps {
         }
     }
 
+    /** Like {@link #begin}, for a write of all keys. */
+    public synchronized void beginAll() {
+        isBeingWritten = _ -> true;
+        stamps.clear();
+        bytes = 0;
+    }
+
     /** Call after the write is visible or has failed, and before it is acknowledged. */
     public synchronized void end() {
-        beingWritten = List.of();
+        isBeingWritten = _ -> false;
     }
 }
