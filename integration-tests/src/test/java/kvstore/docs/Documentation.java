@@ -80,6 +80,7 @@ final class Documentation {
         Map<String, List<Path>> sources = new HashMap<>();
         List<Path> modules = new ArrayList<>(directoriesIn(root()));
         modules.addAll(directoriesIn(root().resolve("store")));
+        modules.addAll(directoriesIn(root().resolve("packages")));
         for (Path module : modules) {
             if (Files.exists(module.resolve("pom.xml"))) {
                 // Skips the module directory itself, where tools that attach to a running test create temporary files.
