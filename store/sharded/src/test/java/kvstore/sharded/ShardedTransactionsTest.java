@@ -15,6 +15,8 @@ import kvstore.ConflictException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Limits;
+import kvstore.Reader;
+import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 import kvstore.net.CrossSlotException;
@@ -33,6 +35,23 @@ class ShardedTransactionsTest {
     @AfterEach
     void close() throws IOException {
         servers.close();
+    }
+
+    @Test
+    void aMultiGetReturnsTheValuesOfAllServersInTheOrderOfItsKeys() throws IOException {
+        List<byte[]> keys = IntStream.range(0, 30).mapToObj(i -> bytes("k" + i)).toList();
+        try (ShardedStore store = servers.open("abc")) {
+            for (byte[] key : keys) {
+                store.put(key, key);
+            }
+
+            try (Snapshot snapshot = store.snapshot();
+                    StoreTransaction transaction = store.beginTransaction()) {
+                for (Reader reader : List.of(store, snapshot, transaction)) {
+                    assertThat(reader.getAll(keys)).containsExactlyElementsOf(keys);
+                }
+            }
+        }
     }
 
     @Test
