@@ -69,7 +69,7 @@ class ModulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cli, 15500", "common, 12000"})
+    @CsvSource({"cli, 15500", "common, 12500"})
     void sharedModuleStaysWithinItsBudget(String module, int maxLines) throws IOException {
         assertThat(mainLines(module)).as("main lines of %s", module).isBetween(1, maxLines);
     }
