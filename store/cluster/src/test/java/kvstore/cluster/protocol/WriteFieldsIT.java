@@ -109,7 +109,7 @@ class WriteFieldsIT {
         }
     }
 
-    @OnWritableServers({"Change.adds_data", "Change.SETTING", "Change.EXTENSION", "Change.STEP"})
+    @OnWritableServers({"Change.adds_data", "Change.SETTING", "Change.EXTENSION", "Change.STEP", "Change.CLEAR"})
     void changeWithAMeaninglessFieldRejectsTheWholeWrite(ServerKind kind) {
         TextClient client = servers.client(kind);
         client.put("$b", "old");
@@ -127,6 +127,7 @@ class WriteFieldsIT {
                 "kind: SETTING",
                 "kind: EXTENSION",
                 "kind: STEP",
+                "kind: CLEAR",
                 "kind: 99")) {
             String change = "changes {key: '$b' " + fields + "}";
             assertThat(client.rejection("write {" + change + "}")).isIn(INVALID, UNSUPPORTED);

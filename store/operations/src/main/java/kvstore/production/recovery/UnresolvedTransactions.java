@@ -40,6 +40,11 @@ public final class UnresolvedTransactions {
         public Incomplete {
             keys = List.copyOf(keys);
         }
+
+        /** Returns whether the discarded change deletes all keys. No other change has an empty key. */
+        public boolean isFlush() {
+            return keys.contains(ByteString.EMPTY);
+        }
     }
 
     UnresolvedTransactions() {}

@@ -154,6 +154,9 @@ final class ClusterRecoverCommand extends Subcommand {
     }
 
     private static String describe(UnresolvedTransactions.Incomplete transaction) {
+        if (transaction.isFlush()) {
+            return "a FLUSHDB is unresolved, and may have emptied only some of the shards";
+        }
         String missing = transaction.keys().isEmpty()
                 ? "its changes in " + transaction.lostShards() + " of the shards are on none of these nodes"
                 : "these keys would lack its changes: "
