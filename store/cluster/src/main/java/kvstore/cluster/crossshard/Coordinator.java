@@ -203,8 +203,8 @@ final class Coordinator {
 
     private static RefusedException notPrepared(Throwable cause) {
         Failure failure = Failures.of(cause);
-        return new RefusedException(
-                failure.getReason() == Reason.DISK_FULL ? Reason.DISK_FULL : Reason.UNAVAILABLE, failure.getMessage());
+        boolean isFinal = failure.getReason() == Reason.DISK_FULL || failure.getReason() == Reason.INVALID;
+        return new RefusedException(isFinal ? failure.getReason() : Reason.UNAVAILABLE, failure.getMessage());
     }
 
     private CompletableFuture<Outcome> decide(Attempt attempt, Parts parts, List<Vote> votes, Shards shards) {
@@ -222,7 +222,11 @@ final class Coordinator {
         Write step = Steps.of(Step.newBuilder().setDecide(decide), parts.remainder(votes));
         return locks.propose(step, attempt, () -> true, locks.deadline())
                 .whenComplete((outcome, failure) -> {
-                    if (failure != null) {
+                    if (failure != null
+                            && Failures.unwrap(failure) instanceof RefusedException refused
+                            && refused.reason() == Reason.INVALID) {
+                        var _ = abort(attempt, parts, shards); // it was too large to be proposed
+                    } else if (failure != null) {
                         resolver.endInDoubt(attempt);
                     }
                 })

@@ -129,9 +129,7 @@ final class Proposals {
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>(writes.size());
         for (Write write : writes) {
             long touchedBytes = rewrittenBytes.applyAsLong(write);
-            if (touchedBytes > 0
-                    && touchedBytes > MemoryBudget.OF_PROCESS.maxTouchedBytes(TouchCounter.in(write))
-                    && !Steps.isStep(write)) {
+            if (touchedBytes > 0 && touchedBytes > MemoryBudget.OF_PROCESS.maxTouchedBytes(TouchCounter.in(write))) {
                 outcomes.add(CompletableFuture.failedFuture(
                         new RefusedException(Reason.INVALID, WriteLimits.touchRefusal(touchedBytes))));
             } else {

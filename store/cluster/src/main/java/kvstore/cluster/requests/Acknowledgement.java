@@ -16,6 +16,10 @@ import kvstore.net.v1.Written;
  * applied it.
  */
 final class Acknowledgement {
+    /** Only a client that numbers its writes expects a refusal without the current value. */
+    private static final String VALUE_OMITTED =
+            "a condition failed, and the reply had no room for the key's value; send the write again";
+
     private Acknowledgement() {}
 
     static Reply of(Request request, Outcome outcome) {
@@ -34,7 +38,11 @@ final class Acknowledgement {
                                 "the write's number is below a waiting_from that its client has sent, so the cluster"
                                         + " does not know whether it was applied; give a new write a higher number"))
                         .build();
-            case REFUSED -> reply.setWritten(refused(outcome)).build();
+            case REFUSED ->
+                result == null && request.getWrite().getClient() == 0
+                        ? reply.setFailure(Failures.of(Reason.UNAVAILABLE, VALUE_OMITTED))
+                                .build()
+                        : reply.setWritten(refused(outcome)).build();
             case CLIENT_FORGOTTEN ->
                 reply.setFailure(Failures.of(
                                 Reason.CLIENT_FORGOTTEN,

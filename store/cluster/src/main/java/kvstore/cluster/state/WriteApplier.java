@@ -48,7 +48,7 @@ final class WriteApplier {
     Outcome apply(Write write) throws IOException {
         Outcome outcome = decide(write);
         Found current = outcome.current();
-        return current == null || write.getClient() == 0 || entries.mayReturn(current.getValue())
+        return current == null || entries.mayReturn(current.getValue())
                 ? outcome
                 : Outcome.refused(outcome.refusedCondition(), outcome.version(), null);
     }

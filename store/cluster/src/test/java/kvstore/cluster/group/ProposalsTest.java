@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.Steps;
+import kvstore.cluster.v1.Attempt;
 import kvstore.cluster.v1.Forget;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Step;
@@ -59,6 +60,16 @@ class ProposalsTest {
         rewrittenBytes = MemoryBudget.OF_PROCESS.maxRequestBytes() + 1;
 
         var outcome = proposals.write(List.of(Write.getDefaultInstance())).getFirst();
+
+        assertThat(outcome.exceptionNow()).hasMessageContaining("touch fewer at a time");
+    }
+
+    @Test
+    void partOfATwoPhaseCommitHasTheSameLimitForTouchedValues() {
+        rewrittenBytes = MemoryBudget.OF_PROCESS.maxRequestBytes() + 1;
+        Write prepare = Steps.of(Step.newBuilder().setPrepare(Attempt.getDefaultInstance()));
+
+        var outcome = proposals.write(List.of(prepare)).getFirst();
 
         assertThat(outcome.exceptionNow()).hasMessageContaining("touch fewer at a time");
     }

@@ -36,4 +36,17 @@ class RefusedValuesTest {
                     .isNotNull();
         }
     }
+
+    @Test
+    void limitAlsoHoldsForWritesWithoutAClientId(@TempDir Path directory) throws IOException {
+        try (TestStore store = TestStore.open(directory)) {
+            store.at(0, put("a", "x".repeat(1 << 20)));
+            Write refused = given(put("a", "2"), absent("a"));
+
+            List<Outcome> outcomes =
+                    store.at(0, refused, refused, refused, refused).outcomes();
+
+            assertThat(outcomes).extracting(one -> one.current() != null).containsExactly(true, true, false, false);
+        }
+    }
 }

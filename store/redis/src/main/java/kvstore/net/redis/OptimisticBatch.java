@@ -242,7 +242,7 @@ final class OptimisticBatch {
         shared.service().ask(List.of(Request.newBuilder().setWrite(write).build()), receiver);
     }
 
-    /** A shard cannot refuse its part of a two-phase commit for the size of its touches, so assume the largest values. */
+    /** Assumes the largest values, because a shard that refuses its part wastes a whole two-phase commit. */
     private boolean mayRewriteTooMuch(Write write) {
         long touches = write.getChangesList().stream()
                 .filter(change -> change.getKind() == Change.Kind.TOUCH)
