@@ -14,6 +14,10 @@ import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Lease;
+import kvstore.net.link.Leases;
+import kvstore.net.link.MemoryBudget;
+import kvstore.net.server.DroppedReply;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
@@ -35,7 +39,15 @@ public final class QuorumReads implements StoreService {
     private final StoreService service;
     private final LeadingStore store;
 
+    /** For unconfirmed values. The budget is separate, because a caller may hold work memory while it waits for them. */
+    private final Leases unconfirmed;
+
     public QuorumReads(StoreService service, LeadingStore store) {
+        this(service, store, new Leases(new MemoryBudget(MemoryBudget.OF_PROCESS.limit() / 4)));
+    }
+
+    QuorumReads(StoreService service, LeadingStore store, Leases unconfirmed) {
+        this.unconfirmed = unconfirmed;
         this.service = service;
         this.store = store;
     }
@@ -47,7 +59,7 @@ public final class QuorumReads implements StoreService {
 
     @Override
     public StoreService asShard() {
-        return new QuorumReads(service.asShard(), store);
+        return new QuorumReads(service.asShard(), store, unconfirmed);
     }
 
     @Override
@@ -73,10 +85,44 @@ public final class QuorumReads implements StoreService {
         service.ask(requests, reply -> {
             // A failed condition is a read too: it writes nothing that the standbys would confirm.
             if (reads.contains(reply.getId()) || reply.getWritten().getRefusedCondition() > 0) {
-                Callbacks.whenDone(
-                        confirmed(), (nothing, failure) -> answer.accept(failure == null ? reply : refused(reply)));
+                Lease lease = unconfirmed.forWork();
+                DroppedReply dropped = lease.tryHold(reply.getSerializedSize()) ? null : drop(reply, requests);
+                if (dropped == null) {
+                    answerOnceConfirmed(reply, lease, answer);
+                } else {
+                    readAgain(dropped, lease, answer);
+                }
             } else {
                 answer.accept(reply);
+            }
+        });
+    }
+
+    private static @Nullable DroppedReply drop(Reply reply, List<Request> requests) {
+        return requests.stream()
+                .filter(request -> request.getId() == reply.getId())
+                .findFirst()
+                .map(request -> DroppedReply.of(request, reply))
+                .orElse(null);
+    }
+
+    private void answerOnceConfirmed(Reply reply, Lease lease, Consumer<Reply> answer) {
+        Callbacks.whenDone(confirmed(), (nothing, failure) -> {
+            try (lease) {
+                answer.accept(failure == null ? reply : refused(reply.getId()));
+            }
+        });
+    }
+
+    /** Queues only while the standbys answer. Otherwise each read would wait for the timeouts of those before it. */
+    private void readAgain(DroppedReply dropped, Lease lease, Consumer<Reply> answer) {
+        Runnable read = () -> service.ask(
+                List.of(dropped.get()), reply -> answerOnceConfirmed(dropped.restore(reply), lease, answer));
+        Callbacks.whenDone(confirmed(), (nothing, failure) -> {
+            if (failure == null) {
+                lease.await(dropped.bytes(), () -> Thread.startVirtualThread(read));
+            } else {
+                answer.accept(refused(dropped.get().getId()));
             }
         });
     }
@@ -91,9 +137,9 @@ public final class QuorumReads implements StoreService {
         return store.confirmLead().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static Reply refused(Reply read) {
+    private static Reply refused(long id) {
         return Reply.newBuilder()
-                .setId(read.getId())
+                .setId(id)
                 .setFailure(Failure.newBuilder().setReason(Reason.UNAVAILABLE).setMessage(ALONE))
                 .build();
     }

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -16,11 +17,15 @@ import kvstore.ForwardingStore;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.net.ServedStore;
+import kvstore.net.link.Leases;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
+import kvstore.net.v1.Get;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
+import kvstore.waiting.Eventually;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +143,40 @@ class SyncStandbysTest {
 
             catchUp(standby, new DirectLink(leader));
             assertThat(reply.join().hasWritten()).isTrue();
+        }
+    }
+
+    @Test
+    void valuesBeyondTheMemoryForUnconfirmedReadsAreReadAgain() throws Exception {
+        byte[] value = new byte[200_000];
+        MemoryBudget budget = new MemoryBudget(500_000);
+        try (LeadingStore leader = here.lead(LeaderOptions.defaults())) {
+            leader.put(bytes("a"), value);
+        }
+        try (LeadingStore leader = here.lead(LeaderOptions.defaults().withConfirmations(1));
+                Standby standby = there.follow(new DirectLink(leader));
+                ServedStore served = new ServedStore(leader, "map")) {
+            catchUp(standby, new DirectLink(leader));
+            QuorumReads reads = new QuorumReads(served, leader, new Leases(budget));
+            Request get = Request.newBuilder()
+                    .setGet(Get.newBuilder().setKey(ByteString.copyFromUtf8("a")))
+                    .build();
+            List<CompletableFuture<Reply>> replies = new ArrayList<>();
+
+            for (int i = 0; i < 6; i++) {
+                replies.add(new CompletableFuture<>());
+                reads.ask(List.of(get), replies.getLast()::complete);
+            }
+
+            Eventually.isTrue(() -> budget.usedBytes() > value.length);
+            Eventually.isTrue(() -> {
+                assertThat(budget.usedBytes()).isLessThanOrEqualTo(budget.limit());
+                catchUp(standby, new DirectLink(leader));
+                return replies.stream().allMatch(CompletableFuture::isDone);
+            });
+            assertThat(replies)
+                    .allMatch(reply -> reply.join().getFound().getValue().size() == value.length);
+            Eventually.isTrue(() -> budget.usedBytes() == 0);
         }
     }
 

@@ -18,16 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of the whole reply
  * @param refusal {@code null} if the original request is the get
  */
-record DroppedReply(Request get, int bytes, @Nullable Refusal refusal) {
-    /** @param ifChanged the reply if the entry that caused the refusal is gone */
-    record Refusal(Reply withoutValue, int valueHash, Reply ifChanged) {}
+public record DroppedReply(Request get, int bytes, @Nullable Refusal refusal) {
+    /**
+     * What is kept of a refused write.
+     *
+     * @param ifChanged the reply if the entry that caused the refusal is gone
+     */
+    public record Refusal(Reply withoutValue, int valueHash, Reply ifChanged) {}
 
     static boolean hasValue(Reply reply) {
         return reply.hasFound() || reply.getWritten().getCurrent().hasValue();
     }
 
     /** Returns {@code null} if the value cannot be read again, like the result of an etcd command. */
-    static @Nullable DroppedReply of(Request request, Reply reply) {
+    public static @Nullable DroppedReply of(Request request, Reply reply) {
         if (request.hasGet()) {
             return new DroppedReply(request, reply.getSerializedSize(), null);
         }
@@ -72,7 +76,7 @@ record DroppedReply(Request get, int bytes, @Nullable Refusal refusal) {
     }
 
     /** Returns the reply to the original request, given that to the get. */
-    Reply restore(Reply read) {
+    public Reply restore(Reply read) {
         if (refusal == null) {
             return read;
         }
