@@ -4,10 +4,15 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import kvstore.Cursor;
@@ -16,6 +21,12 @@ import kvstore.net.link.Lease;
 import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
 import kvstore.net.link.MemoryBudget;
+import kvstore.net.v1.Change;
+import kvstore.net.v1.Get;
+import kvstore.net.v1.Reply;
+import kvstore.net.v1.Request;
+import kvstore.net.v1.StoreGrpc;
+import kvstore.net.v1.Write;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +39,11 @@ class GrpcBudgetTest {
     private static final byte[] KEY = {1};
     private static final byte[] LARGE = new byte[LIMIT / 4];
 
-    private final MemoryBudget budget = new MemoryBudget(LIMIT, tick -> {}, new LimitLog(warning -> {}));
+    /** The budget starts its timer for the first request that waits. */
+    private final CountDownLatch requestWaits = new CountDownLatch(1);
+
+    private final MemoryBudget budget =
+            new MemoryBudget(LIMIT, tick -> requestWaits.countDown(), new LimitLog(warning -> {}));
     private final Lease others = new Leases(budget).forWork();
     private final ServedMap served = new ServedMap();
     private final KvServer server = KvServer.start(served.service, "127.0.0.1", 0, budget);
@@ -85,7 +100,7 @@ class GrpcBudgetTest {
         others.hold(LIMIT);
 
         var result = client.updateAsync(new Update().ifAbsent(KEY).put(KEY, new byte[1]));
-        Eventually.isTrue(() -> budget.shortfall() > 0);
+        requestWaits.await();
         try (KvClient other = KvClient.connect(server.address())) {
             other.delete(KEY);
         }
@@ -146,8 +161,53 @@ class GrpcBudgetTest {
         }
     }
 
+    @Test
+    void concurrentCallsSendOnlyAFirstWindowUntilTheInputPoolHasRoom() throws Exception {
+        int calls = 200;
+        ByteString value = ByteString.copyFrom(new byte[60_000]);
+        Leases otherClients = new Leases(budget);
+        for (int i = 0; i < 4; i++) {
+            otherClients.forWork().hold(120 << 10); // the reserve has room for first windows, but not for the next ones
+        }
+        Lease input = otherClients.forInput(() -> {});
+        input.hold(LIMIT);
+        assertThat(input.mayReceive(() -> {})).isTrue();
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .proxyDetector(target -> null)
+                .build();
+        try {
+            var stub = StoreGrpc.newFutureStub(channel);
+            List<Future<Reply>> replies = new ArrayList<>();
+
+            for (int i = 0; i < calls; i++) {
+                Change.Builder put = Change.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + i))
+                        .setValue(value);
+                replies.add(stub.ask(Request.newBuilder()
+                        .setWrite(Write.newBuilder().addChanges(put))
+                        .build()));
+            }
+            requestWaits.await();
+            Get.Builder small = Get.newBuilder().setKey(ByteString.copyFrom(KEY));
+            assertThat(stub.ask(Request.newBuilder().setGet(small).build())
+                            .get()
+                            .hasFound())
+                    .isTrue();
+            assertThat(replies).filteredOn(Future::isDone).hasSizeLessThan(calls / 2);
+            assertThat(budget.usedBytes() - LIMIT).isLessThan(calls * value.size() / 4);
+            otherClients.close();
+
+            for (Future<Reply> reply : replies) {
+                assertThat(reply.get().hasWritten()).isTrue();
+            }
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
     private void releaseOnceARequestWaits() throws Exception {
-        Eventually.isTrue(() -> budget.shortfall() > 0);
+        requestWaits.await();
         others.close();
     }
 }

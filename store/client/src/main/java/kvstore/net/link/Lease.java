@@ -77,6 +77,22 @@ public final class Lease implements AutoCloseable {
         return bytes == 0 || budget.mayReceive(this, onTurn);
     }
 
+    /**
+     * As {@link #mayReceive}, but if the answer is yes, also charges what the client may send next. Never shrinks,
+     * because the client keeps a window that it was given.
+     */
+    boolean tryReceive(long receivedBytes, long windowBytes, Runnable onTurn) {
+        long held = Math.max(bytes, Math.max(GRANULE_BYTES, counted(receivedBytes)));
+        return budget.tryReceive(this, held, Math.max(held, counted(receivedBytes + windowBytes)), onTurn);
+    }
+
+    /** Releases the bytes of a complete request, unless it has the turn to exceed the input pool. */
+    void releaseUnlessInTurn() {
+        if (bytes > 0) {
+            budget.releaseUnlessInTurn(this);
+        }
+    }
+
     /** Records whether only the client can release these bytes, by reading a reply or by completing a request. */
     public void awaitClient(boolean awaits) {
         if (awaits != awaitsClient) {

@@ -33,9 +33,6 @@ public final class Listeners {
     /** The limit on concurrent calls per connection. gRPC clients learn it and queue further calls. */
     public static final int MAX_CALLS = 10_000;
 
-    /** The largest HTTP/2 window that gRPC's own tuning chooses. */
-    private static final int MAX_WINDOW_BYTES = 8 << 20;
-
     private Listeners() {}
 
     /**
@@ -50,7 +47,8 @@ public final class Listeners {
         LimitLog log = new LimitLog(LoggerFactory.getLogger(Listeners.class)::warn);
         // Nodes send each other log entries of a few MiB, whatever their heaps.
         long maxMessageBytes = Math.max(8 << 20, budget.maxRequestBytes() + (1 << 20));
-        ServerBuilder<?> server = withWindows(NettyServerBuilder.forAddress(address), budget)
+        ServerBuilder<?> server = StreamControl.addTo(
+                        NettyServerBuilder.forAddress(address), authentication::connectionOf, budget)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
                 .channelFactory(() -> new ListeningChannel(limit, connection -> {
@@ -58,7 +56,6 @@ public final class Listeners {
                     connection.pipeline().addLast(new StreamMonitor(log));
                 }))
                 .maxInboundMessageSize((int) Math.min(MessageSizes.MAX_MESSAGE_BYTES, maxMessageBytes))
-                .addStreamTracerFactory(StreamControl.factory(authentication::connectionOf))
                 .keepAliveTime(Timeouts.PING_CLIENT.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(Timeouts.PING_CLIENT.toMillis() / 2, TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(Timeouts.PING_SERVER.toMillis() / 2, TimeUnit.MILLISECONDS)
@@ -66,12 +63,6 @@ public final class Listeners {
                 .maxConcurrentCallsPerConnection(MAX_CALLS)
                 .directExecutor();
         return authentication.limitStrangers(server, log);
-    }
-
-    /** Each call can send one window before the budget can stop it, so a small server has small windows. */
-    private static NettyServerBuilder withWindows(NettyServerBuilder server, MemoryBudget budget) {
-        long bytes = Math.max(64 << 10, budget.limit() / 128);
-        return bytes < MAX_WINDOW_BYTES ? server.flowControlWindow((int) bytes) : server;
     }
 
     /**

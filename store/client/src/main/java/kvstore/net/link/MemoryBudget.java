@@ -138,11 +138,6 @@ public final class MemoryBudget {
         return isFull;
     }
 
-    /** Returns how many bytes the first request in the queue lacks, or 0 if none waits. */
-    public synchronized long shortfall() {
-        return work.waiting.isEmpty() ? 0 : workShortfall();
-    }
-
     /** Returns the bytes of all leases. */
     public synchronized long usedBytes() {
         return work.used + input.used + small.used;
@@ -177,6 +172,12 @@ public final class MemoryBudget {
             turn = lease.equals(turn) ? null : turn;
         }
         admit();
+    }
+
+    synchronized void releaseUnlessInTurn(Lease lease) {
+        if (!lease.equals(turn)) {
+            resize(lease, 0);
+        }
     }
 
     private void account(Lease lease, long wanted) {
@@ -222,6 +223,20 @@ public final class MemoryBudget {
             enqueue(input, lease, onTurn);
         }
         return lease.equals(turn);
+    }
+
+    synchronized boolean tryReceive(Lease lease, long receivedBytes, long totalBytes, Runnable onTurn) {
+        if (input.used > input.limit && !isSmall(lease, totalBytes)) {
+            if (turn != null && !lease.equals(turn)) {
+                account(lease, receivedBytes);
+                enqueue(input, lease, onTurn);
+                return false;
+            }
+            turn = lease;
+        }
+        input.waiting.remove(lease);
+        resize(lease, totalBytes);
+        return true;
     }
 
     private void enqueue(Pool pool, Lease lease, Runnable onGrant) {

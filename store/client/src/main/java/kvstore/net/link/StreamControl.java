@@ -4,6 +4,8 @@ import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Connection;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -11,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -20,31 +23,62 @@ import org.jspecify.annotations.Nullable;
  * whatever its size. This class reports its bytes, and suspends it by withholding the updates of the stream's HTTP/2
  * window. Pings and the connection's other calls continue.
  *
- * <p><b>Threads.</b> Confined to the connection's network thread, except for {@link #disconnect}.
+ * <p>A client can use a call's first window without asking, so that has room only for a small request. It widens once
+ * the call has used half of it: for a single request as far as its {@link IncomingRequest} allows, and for a stream to
+ * its share of the server's windows.
+ *
+ * <p><b>Threads.</b> Confined to the connection's network thread, except for {@link #disconnect} and {@link
+ * #outboundMessage}.
  */
 public final class StreamControl extends ServerStreamTracer {
+    static final int FIRST_WINDOW_BYTES = Lease.GRANULE_BYTES;
+
+    private static final int MIN_CONNECTION_WINDOW_BYTES = 1 << 20;
+
+    /** The number of clients' streams that can all have the widest window. */
+    private static final int WIDEST_STREAMS = 64;
+
     private static final Context.Key<StreamControl> CURRENT = Context.key("kvstore.stream");
 
-    private final Function<Attributes, @Nullable Channel> connections;
+    private final Port port;
     private LongConsumer onReceived = bytes -> {};
+    private long receivedBytes;
     private boolean isSuspended;
+    private boolean sharesWindows;
+    private boolean isWide;
+    private int windowBytes = FIRST_WINDOW_BYTES;
+
+    /** Set before the call's handler starts. */
+    private @Nullable IncomingRequest request;
 
     /** {@code null} if the connection closed before the call started. */
     private volatile @Nullable Channel connection;
 
+    private @Nullable Http2Connection streams;
     private int streamId;
 
-    private StreamControl(Function<Attributes, @Nullable Channel> connections) {
-        this.connections = connections;
+    /** What the calls of one server share. */
+    private record Port(
+            Function<Attributes, @Nullable Channel> connections, int maxWindowBytes, AtomicInteger wideStreams) {}
+
+    private StreamControl(Port port) {
+        this.port = port;
     }
 
-    static Factory factory(Function<Attributes, @Nullable Channel> connections) {
-        return new Factory() {
+    /**
+     * Gives each call of a server a control.
+     *
+     * @param connections returns the connection of a call, or {@code null} if it is closed
+     */
+    public static NettyServerBuilder addTo(
+            NettyServerBuilder server, Function<Attributes, @Nullable Channel> connections, MemoryBudget budget) {
+        Port port = new Port(connections, Math.clamp(budget.limit() / 128, 64 << 10, 8 << 20), new AtomicInteger());
+        return server.flowControlWindow(FIRST_WINDOW_BYTES).addStreamTracerFactory(new Factory() {
             @Override
             public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-                return new StreamControl(connections);
+                return new StreamControl(port);
             }
-        };
+        });
     }
 
     /** Returns the control of the call that the current thread is starting. */
@@ -59,18 +93,33 @@ public final class StreamControl extends ServerStreamTracer {
 
     @Override
     public void serverCallStarted(ServerCallInfo<?, ?> call) {
-        Channel found = connections.apply(call.getAttributes());
-        Http2Connection streams = streamsOf(found);
-        if (streams != null) {
+        Channel found = port.connections.apply(call.getAttributes());
+        Http2ConnectionHandler http2 = found == null ? null : found.pipeline().get(Http2ConnectionHandler.class);
+        if (http2 != null) {
             connection = found;
+            streams = http2.connection();
+            FrameCopier.addTo(http2.decoder());
             streamId = streams.remote().lastStreamCreated();
+            // gRPC has one setting for both, but the connection's window only limits the throughput.
+            resize(0, Math.max(MIN_CONNECTION_WINDOW_BYTES, port.maxWindowBytes));
         }
     }
 
-    private static @Nullable Http2Connection streamsOf(@Nullable Channel connection) {
-        Http2ConnectionHandler http2 =
-                connection == null ? null : connection.pipeline().get(Http2ConnectionHandler.class);
-        return http2 == null ? null : http2.connection();
+    /**
+     * Makes the call's only request wait for input memory while it arrives. Call within {@code startCall}.
+     *
+     * @param onStall runs on any thread, if the client keeps others waiting
+     */
+    public IncomingRequest admitRequest(Leases leases, Runnable onStall) {
+        IncomingRequest incoming = new IncomingRequest(this, leases.forInput(onStall));
+        request = incoming;
+        setWindow(0);
+        return incoming;
+    }
+
+    /** Narrows this stream's window while many such streams are open. */
+    public void shareWindows() {
+        sharesWindows = true;
     }
 
     /** Reports the bytes of requested messages as they arrive, and each frame that the client accepts. */
@@ -84,27 +133,93 @@ public final class StreamControl extends ServerStreamTracer {
 
     @Override
     public void inboundWireSize(long bytes) {
+        receivedBytes += bytes;
+        if (request != null) {
+            request.receiving(receivedBytes);
+            return;
+        }
+        if (!isWide && receivedBytes >= FIRST_WINDOW_BYTES / 2) {
+            isWide = true;
+            port.wideStreams.addAndGet(sharesWindows ? 1 : 0);
+        }
         onReceived.accept(bytes);
+        suspend(isSuspended);
     }
 
-    /** Suspends or resumes the stream. The client can still send the rest of its current window. */
+    @Override
+    public void inboundMessageRead(int number, long wireBytes, long uncompressedBytes) {
+        if (request != null) {
+            request.arrived();
+        }
+    }
+
+    @Override
+    public void outboundMessage(int number) {
+        if (request != null) {
+            request.close();
+        }
+    }
+
+    @Override
+    public void streamClosed(Status status) {
+        if (request != null) {
+            request.close();
+        }
+        port.wideStreams.addAndGet(isWide && sharesWindows ? -1 : 0);
+        sharesWindows = false;
+    }
+
+    /** Suspends or resumes a stream of requests. The client can still send the rest of its current window. */
     public void suspend(boolean suspends) {
-        Channel open = connection;
-        Http2Connection streams = suspends || isSuspended ? streamsOf(open) : null;
-        Http2Stream stream = streams == null ? null : streams.stream(streamId);
+        if (request != null) {
+            return;
+        }
         isSuspended = suspends;
+        int rivals = sharesWindows ? Math.max(WIDEST_STREAMS, port.wideStreams.get()) : WIDEST_STREAMS;
+        int wide = Math.max(2 * FIRST_WINDOW_BYTES, port.maxWindowBytes * WIDEST_STREAMS / rivals);
+        setWindow(suspends ? 0 : isWide ? wide : FIRST_WINDOW_BYTES);
+    }
+
+    int maxWindowBytes() {
+        return port.maxWindowBytes;
+    }
+
+    /** Sets the size to which the call's window is refilled. */
+    void setWindow(int bytes) {
+        if (bytes != windowBytes && streams != null) {
+            windowBytes = bytes;
+            // Until the client has acknowledged the settings, Netty starts with a larger window, and subtracts later.
+            // It sends an update only if half of the window is missing, and without one the stream would then stall.
+            int unacknowledged = streams.local().flowController().initialWindowSize() - FIRST_WINDOW_BYTES;
+            resize(streamId, bytes == 0 ? 0 : bytes + 2 * unacknowledged);
+        }
+    }
+
+    private void resize(int id, int bytes) {
+        Channel open = connection;
+        Http2Stream stream = streams == null ? null : streams.stream(id);
         if (open == null || streams == null || stream == null) {
             return;
         }
         Http2LocalFlowController windows = streams.local().flowController();
+        int growth = bytes - windows.initialWindowSize(stream);
         try {
-            int wanted = suspends ? 0 : windows.initialWindowSize();
-            windows.incrementWindowSize(stream, wanted - windows.initialWindowSize(stream));
-            if (!suspends) {
-                open.eventLoop().execute(open::flush); // flushing here could call back into the caller
+            if (growth != 0) {
+                windows.incrementWindowSize(stream, growth);
+            }
+            if (growth > 0) {
+                execute(open::flush); // flushing here could call back into the caller
             }
         } catch (Http2Exception e) {
             open.pipeline().fireExceptionCaught(e);
+        }
+    }
+
+    /** Runs a task on the network thread, later. */
+    void execute(Runnable task) {
+        Channel open = connection;
+        if (open != null && open.isOpen()) {
+            open.eventLoop().execute(task);
         }
     }
 

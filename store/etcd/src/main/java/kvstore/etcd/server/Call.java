@@ -18,8 +18,10 @@ import kvstore.net.Caller;
 import kvstore.net.http.GrpcHttpPort;
 import kvstore.net.http.ReadThrottle;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.IncomingRequest;
 import kvstore.net.link.Leases;
 import kvstore.net.link.Listeners;
+import kvstore.net.link.StreamControl;
 import kvstore.net.link.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ final class Call<R extends Message> implements Responder<R> {
     private final Caller caller;
     private final ResponseMemory memory;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    private @Nullable IncomingRequest incoming;
     private ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
     private boolean hasSentHeaders;
     private boolean hasResponded;
@@ -68,6 +71,26 @@ final class Call<R extends Message> implements Responder<R> {
             http.track(this.memory::recordProgress);
         } else {
             StreamMonitor.track(connection, this.memory::recordProgress);
+            if (transport.getMethodDescriptor().getType().clientSendsOneMessage()) {
+                this.incoming = StreamControl.current().admitRequest(leases, this::onRequestStalled);
+            } else {
+                StreamControl.current().shareWindows();
+            }
+        }
+    }
+
+    private void onRequestStalled() {
+        networkThread().execute(() -> {
+            if (!ReadThrottle.of(connection).isPaused()) { // otherwise the client waits for this node
+                Listeners.abort(connection);
+            }
+        });
+    }
+
+    /** Lets other large requests arrive, although this one is unanswered. */
+    void passTurn() {
+        if (incoming != null) {
+            incoming.close();
         }
     }
 

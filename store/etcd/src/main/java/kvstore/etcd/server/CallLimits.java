@@ -26,18 +26,13 @@ import kvstore.net.link.Callbacks;
 import kvstore.net.link.Lease;
 import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.Listeners;
 import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.StreamMonitor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Admission control for calls and their requests. A request is charged to the input pool of the {@link MemoryBudget}, and
  * its connection is throttled while it has too many. A long-lived call beyond the quota is rejected instead, because it
  * could wait forever.
- *
- * <p>While the input pool is full, large writes run one at a time. A write ends without its client's help, so it always
- * passes the turn on. A gRPC read never takes the turn, because it may wait for responses to be read.
  *
  * <p><b>Threads.</b> A call is admitted on its own thread.
  */
@@ -93,11 +88,14 @@ final class CallLimits {
             for (long extra = bytes / CallQuota.CALL_BYTES; extra > 0; extra--) {
                 acquireQuota(call); // in the budget, a request that waits for a lock could block others forever
             }
+            call.passTurn();
             serve.run();
             return;
         }
         boolean isLarge = bytes >= Lease.GRANULE_BYTES;
-        Lease input = isLarge && !call.isRequestCharged() ? charge(call, bytes) : null;
+        if (isLarge && !call.isRequestCharged()) {
+            charge(call, bytes);
+        }
         boolean isWrite = isWrite(request);
         boolean awaitsResponseMemory = leases.budget().isFull() && mayReturnValues(request);
         // Small requests that wait for work memory are not throttled: their own client's window updates may free it.
@@ -107,20 +105,17 @@ final class CallLimits {
             Callbacks.whenDone(call.ended(), (none, failure) -> throttle.add(-bytes));
         }
         if (awaitsResponseMemory) {
-            Write write = new Write(call, input, serve, isLarge);
-            call.budget().await(WRITE_RESPONSE_BYTES, () -> call.execute(write::awaitTurn));
-        } else if (isWrite && input != null) {
-            new Write(call, input, serve, true).awaitTurn();
+            Write write = new Write(call, serve, isLarge);
+            call.budget().await(WRITE_RESPONSE_BYTES, () -> call.execute(write::start));
         } else {
             serve.run();
         }
     }
 
-    private Lease charge(Call<?> call, long bytes) {
-        Lease input = leases.forInput(() -> call.execute(() -> Listeners.abort(call.connection())));
+    private void charge(Call<?> call, long bytes) {
+        Lease input = leases.forInput(() -> {});
         input.hold(bytes);
         Callbacks.whenDone(call.ended(), (none, failure) -> input.close());
-        return input;
     }
 
     /**
@@ -144,27 +139,17 @@ final class CallLimits {
     /** A write that may have to wait before it is proposed. */
     private static final class Write {
         private final Call<?> call;
-        private final @Nullable Lease input;
         private final Runnable serve;
         private boolean hasStarted;
 
-        Write(Call<?> call, @Nullable Lease input, Runnable serve, boolean isThrottled) {
+        Write(Call<?> call, Runnable serve, boolean isThrottled) {
             this.call = call;
-            this.input = input;
             this.serve = serve;
             if (isThrottled) {
                 waitingOn(call.connection()).add(this);
                 Callbacks.whenDone(
                         call.ended(),
                         (none, failure) -> waitingOn(call.connection()).remove(this));
-            }
-        }
-
-        void awaitTurn() {
-            if (hasStarted || input == null || input.mayReceive(() -> call.execute(this::start))) {
-                start();
-            } else {
-                call.releaseMemory(); // work memory must not wait for input memory
             }
         }
 

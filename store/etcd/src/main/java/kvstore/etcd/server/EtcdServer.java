@@ -103,6 +103,7 @@ public final class EtcdServer implements Closeable {
                         Dispatcher.OPEN_METHODS,
                         connection -> JsonGateway.serve(connection, dispatcher, leases, health, metrics)),
                 heapBytes,
+                budget,
                 log);
         this.url = (encryption.certificates().isPresent() ? "https://" : "http://")
                 + new Address(Address.parse(clusterNode.address()).host(), port.port());

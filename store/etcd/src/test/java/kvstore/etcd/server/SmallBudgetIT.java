@@ -10,7 +10,9 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,9 +23,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
@@ -64,7 +69,16 @@ class SmallBudgetIT {
     @AutoClose
     private static EtcdCluster cluster;
 
-    private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
+    /** The budget starts its timer for the first request that waits. */
+    private final CountDownLatch requestWaits = new CountDownLatch(1);
+
+    private final MemoryBudget budget = new MemoryBudget(
+            BUDGET_BYTES,
+            tick -> {
+                requestWaits.countDown();
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(tick);
+            },
+            new LimitLog(warning -> {}));
     private final Leases otherProtocol = new Leases(budget);
     private final EtcdServer server;
     private final EtcdClient client;
@@ -168,8 +182,9 @@ class SmallBudgetIT {
 
         try (EtcdClient writer = EtcdClient.to(server.url())) {
             Future<Message> large = writer.start(put("waiting", value(0)).build());
-            Eventually.isTrue(() -> budget.usedBytes() > BUDGET_BYTES);
-            client.call(put("small", "1"));
+            requestWaits.await();
+            writer.call(put("small", "1"));
+            assertThat(budget.usedBytes() - BUDGET_BYTES).as("what has arrived").isLessThan(VALUE_BYTES);
             assertThat(client.range(get("waiting")).getCount()).isZero();
             input.close();
 
@@ -182,23 +197,36 @@ class SmallBudgetIT {
         for (int i = 0; i < 4; i++) {
             client.call(put("list/" + i, value(i)));
         }
-        try (EtcdClient throttled = EtcdClient.to(server.url())) {
+        Address address = EtcdClient.addressOf(server.url());
+        ManagedChannel throttled = NettyChannelBuilder.forAddress(address.host(), address.port())
+                .usePlaintext()
+                .proxyDetector(target -> null)
+                .flowControlWindow(VALUE_BYTES) // a growing window would accept the whole response
+                .build();
+        try {
             ClientCall<RangeRequest, RangeResponse> unread =
-                    throttled.channel().newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
-            unread.start(new ClientCall.Listener<>() {}, new Metadata());
+                    throttled.newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
+            CountDownLatch responded = new CountDownLatch(1);
+            unread.start(
+                    new ClientCall.Listener<>() {
+                        @Override
+                        public void onHeaders(Metadata headers) {
+                            responded.countDown();
+                        }
+                    },
+                    new Metadata());
             unread.sendMessage(get("list/").build());
             unread.halfClose();
-            Eventually.isTrue(() -> budget.usedBytes() > 3 * VALUE_BYTES);
-            Lease input = otherProtocol.forInput(() -> {});
-            input.hold(BUDGET_BYTES);
-            assertThat(input.mayReceive(() -> {})).isTrue();
-            long before = budget.usedBytes();
-            Future<Message> write = throttled.start(put("cycle", value(0)).build());
-            Eventually.isTrue(() -> budget.usedBytes() > before + VALUE_BYTES);
+            responded.await();
+            assertThat(budget.usedBytes()).isGreaterThan(3 * VALUE_BYTES);
+            otherProtocol.forWork().hold(BUDGET_BYTES);
 
-            otherProtocol.forWork().await(BUDGET_BYTES, () -> {});
+            Future<PutResponse> write = KVGrpc.newFutureStub(throttled)
+                    .put(put("cycle", value(0)).setPrevKv(true).build());
 
-            assertThat(write.get()).isInstanceOf(PutResponse.class);
+            assertThat(write.get(45, TimeUnit.SECONDS).hasHeader()).isTrue();
+        } finally {
+            throttled.shutdownNow();
         }
     }
 
@@ -224,7 +252,7 @@ class SmallBudgetIT {
         work.hold(BUDGET_BYTES);
 
         client.call(put("watched", value(0)));
-        Eventually.isTrue(() -> budget.shortfall() > 0);
+        requestWaits.await();
         work.close();
 
         assertThat(watches.await(id, 1).getFirst().getKv().getValue()).isEqualTo(bytes(value(0)));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -28,7 +29,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RedisBudgetTest {
     private static final int LIMIT = 4 << 20;
 
-    private final MemoryBudget budget = new MemoryBudget(LIMIT, tick -> {}, new LimitLog(warning -> {}));
+    /** The budget starts its timer for the first request that waits. */
+    private final CountDownLatch requestWaits = new CountDownLatch(1);
+
+    private final MemoryBudget budget =
+            new MemoryBudget(LIMIT, tick -> requestWaits.countDown(), new LimitLog(warning -> {}));
     private final ServedRedis served = new ServedRedis();
     private final RedisServer server = RedisServer.start(served.service, "127.0.0.1", 0, budget);
     private final RawClient client = new RawClient(server.port());
@@ -76,7 +81,7 @@ class RedisBudgetTest {
                 RawClient small = new RawClient(server.port())) {
             others.hold(LIMIT);
             client.send(command + "\r\n");
-            Eventually.isTrue(() -> budget.shortfall() > 0);
+            requestWaits.await();
             assertThat(small.ask("INCR counter")).isEqualTo(":1");
         }
 
@@ -92,7 +97,7 @@ class RedisBudgetTest {
         try (Lease others = new Leases(budget).forWork()) {
             others.hold(LIMIT);
             client.send("KEYS *\r\n");
-            Eventually.isTrue(() -> budget.shortfall() > 0);
+            requestWaits.await();
         }
 
         assertThat(client.reply()).startsWith("*10 ");

@@ -28,7 +28,9 @@ import kvstore.net.link.Encryption;
 import kvstore.net.link.LimitLog;
 import kvstore.net.link.Listeners;
 import kvstore.net.link.ListeningChannel;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.NetworkThread;
+import kvstore.net.link.StreamControl;
 import kvstore.net.link.Timeouts;
 import kvstore.net.link.TlsAcceptor;
 import kvstore.net.link.UnauthenticatedCallLimits;
@@ -77,7 +79,14 @@ public final class GrpcHttpPort implements Closeable {
      * @param port 0 for any free port
      * @param heapBytes the heap size, of which the limits are fractions
      */
-    public GrpcHttpPort(String host, int port, Encryption encryption, Protocol protocol, long heapBytes, LimitLog log)
+    public GrpcHttpPort(
+            String host,
+            int port,
+            Encryption encryption,
+            Protocol protocol,
+            long heapBytes,
+            MemoryBudget budget,
+            LimitLog log)
             throws IOException {
         InetSocketAddress address = Address.toListenOn(host, port);
         this.encryption = encryption;
@@ -88,7 +97,7 @@ public final class GrpcHttpPort implements Closeable {
         EventLoopGroup loops = NetworkThread.ofForwarding();
         // gRPC's handshake timeout and pings would close HTTP/1 connections.
         // HttpDetector and TCP keepalive replace them.
-        this.server = NettyServerBuilder.forAddress(address)
+        this.server = StreamControl.addTo(NettyServerBuilder.forAddress(address), call -> call.get(CONNECTION), budget)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
                 .channelFactory(() -> new ListeningChannel(limit, this::accepted))

@@ -37,12 +37,14 @@ public final class MemoryInterceptor implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         StreamControl stream = StreamControl.current();
-        StreamMemory memory = new StreamMemory(
-                leases,
-                Authentication.caller().isNode(),
-                NetworkThread.current(loops),
-                stream::suspend,
-                stream::disconnect);
+        boolean isNode = Authentication.caller().isNode();
+        if (!isNode && call.getMethodDescriptor().getType().clientSendsOneMessage()) {
+            var _ = stream.admitRequest(leases, stream::disconnect);
+        } else if (!isNode) {
+            stream.shareWindows();
+        }
+        StreamMemory memory =
+                new StreamMemory(leases, isNode, NetworkThread.current(loops), stream::suspend, stream::disconnect);
         stream.track(memory::receiving, memory::progressed);
         Context context = Context.current().withValue(MEMORY, memory);
         return new SimpleForwardingServerCallListener<>(Contexts.interceptCall(context, call, headers, next)) {
