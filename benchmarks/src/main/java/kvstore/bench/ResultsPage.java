@@ -59,7 +59,7 @@ public final class ResultsPage {
         results.failures().forEach(failure -> page.paragraph("**Failed:** " + failure));
         page.heading("With compression");
         page.paragraph(
-                "`leveled` compresses by default, and [the README's table](../../README.md#performance) measures it that way.");
+                "`leveled` compresses by default, and [another table](README.md#with-compression) measures it that way.");
         page.heading("Operations a second");
         page.paragraph(
                 "Only the fillsync rows wait for an fsync. In the others, a write survives the end of the process, but not"
