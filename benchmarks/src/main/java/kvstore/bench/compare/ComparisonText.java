@@ -40,9 +40,7 @@ public final class ComparisonText {
         text.paragraph(String.join("; ", settings.subList(1, settings.size())));
         if (outcome.correct() && !outcome.done().isEmpty()) {
             text.tables();
-            text.line("");
             TradeOff.of(outcome).forEach(text::findings);
-            ReportSettings.compression(outcome).ifPresent(text::paragraph);
             text.paragraph(
                     "Results of " + ReportLabels.list(outcome.names()) + " were correct. More: --details, --report");
         }

@@ -3,7 +3,6 @@ package kvstore.bench.compare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kvstore.bench.compare.ComparisonResult.Entrant;
@@ -52,16 +51,6 @@ final class ReportSettings {
                 .filter(Entrant::remote)
                 .forEach(entrant -> lines.add(entrant.name() + ": its server's settings, including durability"));
         return lines;
-    }
-
-    /** Returns what the counts of the teaching engine owe to the values, if that engine has compressed them. */
-    static Optional<String> compression(ComparisonResult outcome) {
-        int percent = outcome.load().compressiblePercent();
-        return outcome.contenders().stream()
-                .filter(entrant -> !entrant.remote() && entrant.engine().equals("simple-leveled") && percent > 0)
-                .findFirst()
-                .map(_ ->
-                        "week3 also compresses: " + percent + " % of each value is one repeated byte (--compressible)");
     }
 
     private static String workload(LoadSettings load) {

@@ -48,8 +48,18 @@ record SummaryTable(ComparisonResult outcome, int size, UnaryOperator<String> sp
         return lines;
     }
 
+    private boolean isShown(TrendMetric metric) {
+        return switch (metric) {
+            case Count.FSYNCS -> true;
+            case Count.FILES_PER_MISS ->
+                outcome.names().stream()
+                        .anyMatch(name -> metric.atLargest(outcome, name).max() > TradeOff.FEW_FILES);
+            default -> metric.isPresentIn(outcome);
+        };
+    }
+
     private void addRow(List<String> lines, TrendMetric metric, List<String> names) {
-        if (!metric.isPresentIn(outcome) && metric != Count.FSYNCS) {
+        if (!isShown(metric)) {
             return;
         }
         StringBuilder line = new StringBuilder(" " + metric.title());

@@ -19,6 +19,9 @@ record TradeOff(String title, List<Finding> findings) {
             "A gain or cost is named if a count differs by at least 25 % at the largest size. Times"
                     + " vary between runs, and so decide none.";
 
+    /** A get of a missing key that reads fewer files has met only a filter's false positives. */
+    static final double FEW_FILES = 0.5;
+
     private static final double FACTOR = 1.25;
 
     /** @param evidence the contender's value and the baseline's, such as {@code 3 vs 18 tables (6×)} */
@@ -52,7 +55,7 @@ record TradeOff(String title, List<Finding> findings) {
                 case GETS ->
                     List.of(
                             new Criterion(Count.FILES_PER_GET, "files read", 0.5),
-                            new Criterion(Count.FILES_PER_MISS, "files if missing", 0.5),
+                            new Criterion(Count.FILES_PER_MISS, "files if missing", FEW_FILES),
                             new Criterion(Count.SEARCHED, "tables to search", 3));
                 case SCANS -> List.of(new Criterion(Count.FILES_PER_SEEK, "files read", 3));
                 case WRITES ->
@@ -71,12 +74,21 @@ record TradeOff(String title, List<Finding> findings) {
     static List<TradeOff> of(ComparisonResult outcome) {
         return Baselines.of(outcome.names().stream().map(outcome::entrant).toList()).stream()
                 .map(pair -> new TradeOff(
-                        pair.contender().name() + " against " + pair.baseline().name(),
+                        title(pair, outcome.load()),
                         Stream.of(Topic.values())
                                 .flatMap(topic -> finding(outcome, pair, topic).stream())
                                 .sorted(Comparator.comparing(finding -> !finding.gain()))
                                 .toList()))
                 .toList();
+    }
+
+    /** No count shows the processor time of compression, which makes week 3 slower although it reads fewer files. */
+    private static String title(Baselines.Pair pair, LoadSettings load) {
+        String title = pair.contender().name() + " against " + pair.baseline().name();
+        return pair.contender().engine().equals("simple-leveled")
+                        && pair.baseline().week() < 3
+                ? title + " (it compresses values by " + load.compressiblePercent() + " %, which slows puts and reads)"
+                : title;
     }
 
     private static Optional<Finding> finding(ComparisonResult outcome, Baselines.Pair pair, Topic topic) {

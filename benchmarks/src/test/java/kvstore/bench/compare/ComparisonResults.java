@@ -22,6 +22,7 @@ final class ComparisonResults {
     private double load = 0.1;
     private double otherLoad;
     private double filesPerSeek;
+    private double filesPerMiss;
     private boolean assertions;
     private long wrong;
     private double collectorMillis;
@@ -49,6 +50,11 @@ final class ComparisonResults {
     /** Sets a count of the following contenders. */
     ComparisonResults filesPerSeek(double files) {
         filesPerSeek = files;
+        return this;
+    }
+
+    ComparisonResults filesPerMiss(double files) {
+        filesPerMiss = files;
         return this;
     }
 
@@ -117,7 +123,7 @@ final class ComparisonResults {
     ComparisonResults contender(String name, double... rates) {
         names.add(name);
         if (!entrant(name).remote()) {
-            counts.add(new Counts(name, 1_000_000, 3, 0.001, 2, 0, 0, 0, filesPerSeek, -1, -1, 0));
+            counts.add(new Counts(name, 1_000_000, 3, 0.001, 2, 0, 0, filesPerMiss, filesPerSeek, -1, -1, 0));
         }
         for (int run = 0; run < rates.length; run++) {
             runs.add(new ComparisonResult.Run(

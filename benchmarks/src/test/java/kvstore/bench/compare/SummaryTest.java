@@ -49,6 +49,25 @@ class SummaryTest {
     }
 
     @Test
+    void filesOfAMissingGetAreShownOnlyBeyondFalsePositives() {
+        ComparisonResults results = new ComparisonResults().filesPerMiss(0.02).contender("leveled", 1);
+        assertThat(summary(results.outcome())).doesNotContain("per missing get");
+
+        results.filesPerMiss(2).contender("leveled:filter=0", 1);
+        assertThat(summary(results.outcome())).containsPattern("files per missing get +0.02 +2\n");
+    }
+
+    @Test
+    void costOfCompressionIsNamedAgainstAnEarlierWeek() {
+        ComparisonResults results = new ComparisonResults();
+        List.of("simple-lsm", "simple-leveled", "leveled").forEach(name -> results.contender(name, 1));
+
+        assertThat(summary(results.outcome()).replaceAll("\\s+", " "))
+                .contains("simple-leveled against simple-lsm (it compresses")
+                .containsOnlyOnce("slows puts and reads");
+    }
+
+    @Test
     void smallDifferenceInACountIsNotNamed() {
         assertThat(summary(withTables(5))).contains("leveled against lsm: no clear gain or cost");
     }
