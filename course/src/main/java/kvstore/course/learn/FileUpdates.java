@@ -71,7 +71,7 @@ final class FileUpdates {
         renamed = RenamedFiles.find(week, removed, bases.addedLater(given));
         List<String> outdated = new ArrayList<>();
         for (String name : given.keySet()) {
-            if (!files.exists(name) || !MergeBases.isSame(bases.of(name), newer(name))) {
+            if (!files.exists(name) || !MergeBases.isSame(bases.of(name), newer(name)) || namesOldType(name)) {
                 outdated.add(name);
             }
         }
@@ -301,11 +301,20 @@ final class FileUpdates {
     }
 
     private String base(String name) throws IOException {
-        return renamed.apply(bases.of(name));
+        return Renames.withTableFile(name, bases.of(name), renamed.apply(bases.of(name)));
     }
 
     private String own(String name) throws IOException {
-        return Renames.withTableFile(week, renamed.apply(files.unstamped(name)));
+        return Renames.withTableFile(name, bases.of(name), renamed.apply(files.unstamped(name)));
+    }
+
+    /** A solution may need a correction even in a file that we have not changed. */
+    private boolean namesOldType(String name) throws IOException {
+        if (week != Week.WEEK3 || files.exists(Renames.TABLE_FILE)) {
+            return false;
+        }
+        String own = files.unstamped(name);
+        return !Renames.withTableFile(name, bases.of(name), own).equals(own);
     }
 
     private String newer(String name) {

@@ -21,8 +21,15 @@ final class Renames {
             new Rename(Week.WEEK9, "\\b(kvstore[./]cluster[./])divided\\b", "$1scatter"),
             new Rename(Week.WEEK12, "\\bKeySpace\\b", "MvccKeys"));
 
-    private static final Pattern TYPE_OF_TABLE_FILE =
-            Pattern.compile("\\bSSTable(?=::(fileBytes|firstKey|lastKey)\\b| \\w+ = [^;]*\\.file\\(\\);)");
+    private static final String LEVELED = Week.WEEK3.module() + "/src/main/java/kvstore/simple/leveled/";
+
+    /** A copy of week 3 without this file has not yet had {@link #withTableFile}. */
+    static final String TABLE_FILE = LEVELED + "TableFile.java";
+
+    /** Also matches comments, which stay as they are. */
+    private static final Pattern OLD_TABLE = Pattern.compile("//.*|(?s:/\\*.*?\\*/)"
+            + "|(?<![\\w.])(?<type>SSTable)\\b(?![.:]+(numbersIn|verify)\\b)(?=(?<create>[.:]+create\\b)?)"
+            + "|(?<table>\\b\\w+)\\.file\\(\\)\\.describe\\(\\k<table>\\.level\\(\\)\\)");
 
     private Renames() {}
 
@@ -44,9 +51,21 @@ final class Renames {
         }
     }
 
-    /** In week 3, {@code Table.file()} was an {@code SSTable} until version 0.8. Corrects a solution that names that type. */
-    static String withTableFile(Week week, String source) {
-        return week == Week.WEEK3 ? TYPE_OF_TABLE_FILE.matcher(source).replaceAll("TableFile") : source;
+    /**
+     * Until version 0.8, the tables of week 3's engine were {@code SSTable}s. Corrects a class of that engine.
+     *
+     * @param base our text of the class, as the copy received it
+     */
+    static String withTableFile(String name, String base, String source) {
+        if (!name.startsWith(LEVELED) || base.contains("TableFile")) {
+            return source;
+        }
+        return OLD_TABLE.matcher(source).replaceAll(match -> {
+            if (match.group("table") != null) {
+                return "${table}.describe()";
+            }
+            return match.group("type") == null ? "$0" : match.group("create") == null ? "TableFile" : "CompressedTable";
+        });
     }
 
     /** Returns source code, or the path of a source file, with the current names. */

@@ -105,6 +105,39 @@ class ReleasedCopyTest {
         assertCheckPasses(week);
     }
 
+    /** Such a student has also written the methods that create and open tables, whose type was SSTable. */
+    @Test
+    @LongTest
+    void finishedSignaturesOfWeek3InVersion08StillPass() throws IOException {
+        Version08.MAIN.restore(Week.WEEK3, student);
+        Files.createFile(student.copy(Week.WEEK3).resolve(WorkingCopy.SIGNATURES_ONLY));
+        for (String name : List.of("Bloom", "CompactionPlan", "LeveledTables", "ManifestFile", "Version")) {
+            Path file = student.source(Week.WEEK3, "simple/leveled/" + name);
+            Files.writeString(file, Files.readString(file).replaceAll(" *// exercise .*\n", ""));
+        }
+
+        assertCheckPasses(Week.WEEK3);
+    }
+
+    @Test
+    @LongTest
+    void policyOfVersion08ThatNamesTheTypeOfATableStillCompiles() throws IOException {
+        Version08.MAIN.restore(Week.WEEK3, student);
+        String policy = "simple/leveled/CompactionPolicy";
+        Student.edit(
+                student.source(Week.WEEK3, policy), "import java.util.List;", "$0import kvstore.simple.lsm.SSTable;");
+        student.prepend(
+                Week.WEEK3,
+                policy,
+                "write-budget",
+                "List<SSTable> mine = tables.version().tables().stream().map(Table::file).toList(); // SSTable");
+
+        update(Week.WEEK3);
+
+        assertThat(student.source(Week.WEEK3, policy)).content().contains("// SSTable\n");
+        assertCompiles(Week.WEEK3);
+    }
+
     /** Version 0.8 asked for no compaction, so its LSM tree is checked by stage. */
     @ParameterizedTest
     @CsvSource({
@@ -296,6 +329,10 @@ class ReleasedCopyTest {
     /** For a copy with all tracks. */
     private void assertEditsSurvive(Week week, List<String> sources) throws IOException {
         assertEditsAreMerged(week, sources);
+        assertCompiles(week);
+    }
+
+    private void assertCompiles(Week week) throws IOException {
         assertThat(WorkingCopy.in(student.copy(week), week, StarterHarness.root())
                         .build()
                         .compile(student.directory().resolve("classes")))
