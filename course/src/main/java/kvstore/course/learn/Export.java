@@ -234,8 +234,7 @@ public final class Export {
 
     /** Returns the week whose engine creates new stores. An own tree that cannot compact yields to one that can. */
     private Week storageWeek(Week latest) {
-        boolean yields = designs.stream().anyMatch(design -> design.week() == Week.WEEK2)
-                && haveNoStubs(Week.WEEK3.prerequisites(Track.MAIN), Week.WEEK3);
+        boolean yields = designs.stream().anyMatch(design -> design.week() == Week.WEEK2);
         return latest.engine().isEmpty() || yields ? Week.WEEK3 : latest;
     }
 

@@ -31,12 +31,16 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
                     states.put(task, copy.state(exercises).of(task));
                 }
                 ExportedWeek started = new ExportedWeek(exercises, copy, states);
-                if (started.isWritten()
-                        || OwnDesign.passedIn(week, directory, root).isEmpty()) {
+                if (started.isWritten()) {
                     weeks.put(week, started);
-                } else {
+                } else if (OwnDesign.passedIn(week, directory, root).isPresent()) {
                     notes.accept("Note: your own design counts as " + week
                             + ". Its guided exercises are unfinished, so they are exported with our code.");
+                } else if (week.engine().isPresent() && hasOwnTree(parent, root)) {
+                    notes.accept("Note: " + week + " is unfinished, and is exported with our code, because your own-lsm"
+                            + " needs an engine beside it that compacts.");
+                } else {
+                    weeks.put(week, started);
                 }
             }
         }
@@ -54,6 +58,11 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
             }
         }
         return List.copyOf(weeks.values());
+    }
+
+    private static boolean hasOwnTree(Path parent, Path root) throws IOException {
+        return OwnDesign.passedIn(Week.WEEK2, parent.resolve(Week.WEEK2.toString()), root)
+                .isPresent();
     }
 
     Week week() {

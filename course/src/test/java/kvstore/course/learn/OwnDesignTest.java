@@ -185,7 +185,9 @@ class OwnDesignTest {
     @Test
     @LongTest
     void exportOfATreeWithoutCompactionCreatesStoresThatCompact() throws IOException {
-        Learning.of(WEEK2, root).start(student.copy(WEEK2));
+        for (Week unfinished : List.of(WEEK1, WEEK2, WEEK3)) {
+            Learning.of(unfinished, root).start(student.copy(unfinished));
+        }
         write(WEEK2, "own/lsm/OwnLsm");
         pass(WEEK2);
         Path export = student.directory().resolve("export");
@@ -194,9 +196,11 @@ class OwnDesignTest {
 
         assertThat(export.resolve("src/main/resources/META-INF/services/kvstore.simple.adapter.StoreFactory"))
                 .hasContent("kvstore.simple.leveled.SimpleLeveledFactory\nkvstore.own.lsm.OwnLsmEngine");
-        assertThat(export.resolve("src/main/java/kvstore/simple/lsm/MemTable.java"))
-                .content()
-                .doesNotContain(Task.NOT_DONE);
+        for (String name : List.of("log/WriteAheadLog", "lsm/MemTable", "leveled/LeveledTables")) {
+            assertThat(export.resolve("src/main/java/kvstore/simple/" + name + ".java"))
+                    .content()
+                    .doesNotContain(Task.NOT_DONE);
+        }
         assertThat(notes).anyMatch(note -> note.endsWith("new stores use the engine week3"));
     }
 
