@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import kvstore.net.link.DroppedReply;
 import kvstore.net.link.Failures;
 import kvstore.net.link.Lease;
 import kvstore.net.link.MemoryBudget;

@@ -1,7 +1,6 @@
-package kvstore.net.server;
+package kvstore.net.link;
 
 import com.google.protobuf.ByteString;
-import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
@@ -26,7 +25,7 @@ public record DroppedReply(Request get, int bytes, @Nullable Refusal refusal) {
      */
     public record Refusal(Reply withoutValue, int valueHash, Reply ifChanged) {}
 
-    static boolean hasValue(Reply reply) {
+    public static boolean hasValue(Reply reply) {
         return reply.hasFound() || reply.getWritten().getCurrent().hasValue();
     }
 
