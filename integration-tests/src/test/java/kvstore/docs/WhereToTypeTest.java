@@ -42,28 +42,16 @@ class WhereToTypeTest {
 
     @Test
     @LongTest
-    void gitSeesTheExercisesButNotWhatAPageCreates(@TempDir Path root) throws Exception {
+    void gitSeesEveryCopyAndNewFileButNoStore(@TempDir Path root) throws Exception {
         Files.copy(Documentation.root().resolve(".gitignore"), root.resolve(".gitignore"));
 
         String untracked = run(
                 root,
-                "git init -q && mkdir learn tour && touch learn/Solved.java tour/wal.log Numbers.java answers.txt"
+                "git init -q && mkdir learn own tour && touch learn/Solved.java own/pom.xml notes.txt"
+                        + " tour/{CLOCK,INVENTORY,LOCK,MANIFEST,STORE,sstable_0.db,wal.log,wal_1.log}"
                         + " && git ls-files --others --exclude-standard");
 
-        assertThat(untracked).isEqualTo(".gitignore\nlearn/Solved.java\n");
-    }
-
-    @Test
-    @LongTest
-    void gitIgnoresNoModule(@TempDir Path root) throws Exception {
-        Files.copy(Documentation.root().resolve(".gitignore"), root.resolve(".gitignore"));
-        StringBuilder command = new StringBuilder("git init -q && git check-ignore");
-        Pattern.compile("<module>(.+)</module>")
-                .matcher(Files.readString(Documentation.root().resolve("pom.xml")))
-                .results()
-                .forEach(module -> command.append(' ').append(module.group(1)).append("/pom.xml"));
-
-        assertThat(run(root, command.toString())).isEmpty();
+        assertThat(untracked).isEqualTo(".gitignore\nlearn/Solved.java\nnotes.txt\nown/pom.xml\n");
     }
 
     private static String run(Path directory, String command) throws IOException, InterruptedException {
