@@ -350,6 +350,8 @@ class LayersIT {
             .and()
             // The learner's own sockets, on loopback only.
             .resideOutsideOfPackages("kvstore.simple.server", "kvstore.simple.raft", "kvstore.simple.operations")
+            .and()
+            .resideOutsideOfPackage("kvstore.build..") // uses only the JDK, and is in no product
             .should()
             .callCodeUnitWhere(describe(
                     "it connects or listens",
@@ -432,6 +434,7 @@ class LayersIT {
                     "kvstore.base", // scratch directories
                     "kvstore.cli..",
                     "kvstore.admin..",
+                    "kvstore.build..",
                     "kvstore.course..",
                     "kvstore.bench..",
                     "kvstore.site..",
@@ -457,6 +460,7 @@ class LayersIT {
             .resideOutsideOfPackages(
                     "kvstore.cli..",
                     "kvstore.admin..",
+                    "kvstore.build..",
                     "kvstore.course..",
                     "kvstore.bench..",
                     "kvstore.fork",
