@@ -10,7 +10,7 @@ import kvstore.bench.report.RatioTable;
 
 /**
  * {@code benchmarks/run shard-cost [ROUNDS] [WARM_UP]}: measures the CPU time and context switches of four nodes before and
- * after sharding, and then runs {@link ShardsMain} on the warm nodes. Prints Markdown tables. The warm-up is in seconds
+ * after sharding, and then runs {@link CrossShardCosts} on the warm nodes. Prints Markdown tables. The warm-up is in seconds
  * per node.
  */
 public final class ShardCostMain {
@@ -39,7 +39,7 @@ public final class ShardCostMain {
             System.out.println(table.markdown("Transactions and snapshots on the same sharded nodes:"));
             String caption =
                     RatioTable.caption(rounds, machine, "benchmarks/run shard-cost " + rounds + " " + warmUpSeconds);
-            System.out.print(ShardsMain.measure(cluster, rounds, (int) MEASUREMENT.toSeconds(), caption));
+            System.out.print(CrossShardCosts.measure(cluster, rounds, (int) MEASUREMENT.toSeconds(), caption));
         }
     }
 

@@ -2,7 +2,6 @@ package kvstore.bench.clusters;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,21 +9,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
-import kvstore.bench.process.MachineInfo;
-import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.RatioTable;
 import kvstore.bench.report.Sample;
 import kvstore.bench.workload.Transfers;
 import kvstore.cluster.scatter.SlotMap;
 
-/**
- * {@code benchmarks/run shards [ROUNDS] [SECONDS]}: measures what transactions and snapshots across shards cost on four
- * nodes with eight shards, and prints a Markdown table.
- */
-public final class ShardsMain {
-
-    private static final int NODES = 4;
-    private static final int SHARDS = 8;
+/** Measures what transactions and snapshots across shards cost. */
+final class CrossShardCosts {
     private static final int ACCOUNTS = 100_000;
     private static final int IN_FLIGHT = 64;
     private static final int WARM_UP_ROUNDS = 6;
@@ -38,32 +29,15 @@ public final class ShardsMain {
     private final int seconds;
     private final List<Double> snapshotMillis = new ArrayList<>();
 
-    private ShardsMain(OurCluster cluster, int seconds) {
+    private CrossShardCosts(OurCluster cluster, int seconds) {
         this.cluster = cluster;
         this.seconds = seconds;
-    }
-
-    public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
-        int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 5;
-        int seconds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 4;
-        Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
-        MachineInfo machine = MachineInfo.look(parent);
-        try (ScratchDirectory scratch = ScratchDirectory.in(parent, "shards");
-                OurCluster cluster = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD)) {
-            cluster.start(NODES);
-            cluster.balance(SHARDS);
-            System.out.print(measure(
-                    cluster,
-                    rounds,
-                    seconds,
-                    RatioTable.caption(rounds, machine, "benchmarks/run shards " + rounds + " " + seconds)));
-        }
     }
 
     /** Measures a sharded cluster, and returns the table. Any keys in the cluster must be among the accounts' keys. */
     static String measure(OurCluster cluster, int rounds, int seconds, String caption)
             throws IOException, InterruptedException, ExecutionException {
-        ShardsMain benchmark = new ShardsMain(cluster, seconds);
+        CrossShardCosts benchmark = new CrossShardCosts(cluster, seconds);
         RatioTable table = new RatioTable(MEASURED, BASELINE);
         benchmark.measureTransfers(cluster.shards(), rounds, table);
         benchmark.measurePuts(rounds, table);
