@@ -54,14 +54,6 @@ public final class KeyRangeSet {
         return !range.isEmpty() && (contains(KeyRanges.start(range)) || (next != null && range.contains(next)));
     }
 
-    /** Returns the smallest range that contains the whole set. */
-    public KeyRange span() {
-        return ranges.isEmpty()
-                ? KeyRanges.NONE
-                : KeyRanges.span(
-                        ranges.firstEntry().getValue(), ranges.lastEntry().getValue());
-    }
-
     /** Returns the parts of a range that are not in the set, in ascending order. */
     public List<KeyRange> gapsIn(KeyRange range) {
         List<KeyRange> gaps = new ArrayList<>();

@@ -65,11 +65,6 @@ public final class StudentCode {
         }
     }
 
-    /** Returns the name of the student's version of an engine in a table. */
-    public static String label(String engine) {
-        return Engines.isOwnDesign(engine) ? engine : "my-" + engine;
-    }
-
     /**
      * Returns the engine that {@code --mine} runs.
      *

@@ -57,10 +57,6 @@ public record Call(
         return new Call(client, request, began, NEVER, Outcome.UNKNOWN, 0, List.of(), 0);
     }
 
-    boolean changes() {
-        return !request.changes().isEmpty();
-    }
-
     @Override
     public String describe() {
         String answer = switch (outcome) {

@@ -24,10 +24,6 @@ public final class ReadAhead {
         return LittleEndian.getInt(bytes, at(offset, Integer.BYTES));
     }
 
-    public long getLong(long offset) throws IOException {
-        return LittleEndian.getLong(bytes, at(offset, Long.BYTES));
-    }
-
     private int at(long offset, int needed) throws IOException {
         if (offset < start || offset + needed > start + length) {
             length = 0;

@@ -86,14 +86,9 @@ public final class Compaction {
         // exercise ends
     }
 
-    /** Returns the inputs that triggered the compaction. They are newer than those of {@link #older}. */
+    /** Returns the inputs that triggered the compaction. They are newer than those on the output level. */
     public List<TableInfo> newer() {
         return newer;
-    }
-
-    /** Returns the inputs on the output level that overlap {@link #newer}. */
-    public List<TableInfo> older() {
-        return older;
     }
 
     public List<TableInfo> inputs() {

@@ -32,11 +32,6 @@ record ManifestEntry(long number, int level, long age, long bytes, int checksum)
         return new ManifestEntry(number, level, age, table.sizeBytes(), table.lastChecksum());
     }
 
-    /** Returns a copy with a different level. */
-    ManifestEntry atLevel(int other) {
-        return new ManifestEntry(number, other, age, bytes, checksum);
-    }
-
     byte[] key() {
         return key(number);
     }

@@ -2,10 +2,8 @@ package kvstore.view;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
@@ -13,6 +11,7 @@ import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.StoreTransaction;
 import kvstore.explain.Trace;
+import kvstore.internal.ForwardingCursor;
 import org.jspecify.annotations.Nullable;
 
 /** Adds a key space's prefix to the keys that it passes to a reader, and removes it from the keys that it returns. */
@@ -65,41 +64,14 @@ class PrefixReader implements Reader {
         return new PrefixCursor(reader.scanReverse(space.toStored(range), trace));
     }
 
-    private final class PrefixCursor implements Cursor {
-        private final Cursor cursor;
-
+    private final class PrefixCursor extends ForwardingCursor {
         PrefixCursor(Cursor cursor) {
-            this.cursor = cursor;
-        }
-
-        @Override
-        public boolean next() throws IOException {
-            return cursor.next();
+            super(cursor);
         }
 
         @Override
         public byte[] key() {
             return space.fromStored(cursor.key());
-        }
-
-        @Override
-        public byte[] value() {
-            return cursor.value();
-        }
-
-        @Override
-        public Optional<Duration> timeToLive() {
-            return cursor.timeToLive();
-        }
-
-        @Override
-        public Optional<Instant> expiry() {
-            return cursor.expiry();
-        }
-
-        @Override
-        public void close() throws IOException {
-            cursor.close();
         }
     }
 

@@ -1,8 +1,6 @@
 package kvstore.lab.faults;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import kvstore.Durability;
 
 /** The workloads that run while a file operation fails. */
@@ -57,15 +55,5 @@ public enum FaultScenario {
     /** Returns the name accepted by {@link #named}. */
     public String title() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Returns the scenario with the given title. */
-    public static FaultScenario named(String title) {
-        return Arrays.stream(values())
-                .filter(scenario -> scenario.title().equals(title))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no such scenario: scenario=" + title
-                        + "; there are "
-                        + Arrays.stream(values()).map(FaultScenario::title).collect(Collectors.joining(", "))));
     }
 }

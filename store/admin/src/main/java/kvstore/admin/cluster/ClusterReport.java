@@ -46,10 +46,6 @@ public final class ClusterReport {
         return new ClusterReport(state, List.of());
     }
 
-    public static ClusterReport of(List<LocalNode> nodes) throws IOException {
-        return of(new LocalNodes(nodes).state());
-    }
-
     /** Queries the nodes, and also checks that the replicas of each group agree about its members. */
     public static ClusterReport withMembershipCheck(ClusterNodes nodes) throws IOException, InterruptedException {
         ClusterState state = nodes.state();

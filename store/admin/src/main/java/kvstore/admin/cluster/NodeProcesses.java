@@ -45,12 +45,8 @@ public final class NodeProcesses {
      * Returns a launcher for the program on a class path.
      *
      * @param archive a CDS archive for faster startup; empty if there is none
+     * @param javaOptions override the default JVM options
      */
-    public static NodeProcesses of(String classPath, String archive) {
-        return of(classPath, archive, "");
-    }
-
-    /** Like {@link #of(String, String)}, with JVM options that override the defaults. */
     public static NodeProcesses of(String classPath, String archive, String javaOptions) {
         List<String> program = new ArrayList<>();
         if (Files.isExecutable(SETSID)) {

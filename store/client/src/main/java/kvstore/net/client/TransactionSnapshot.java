@@ -10,6 +10,7 @@ import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.internal.ForwardingCursor;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
@@ -107,11 +108,9 @@ public final class TransactionSnapshot implements Snapshot {
         snapshot.close();
     }
 
-    private final class Scan implements Cursor {
-        private final Cursor cursor;
-
+    private final class Scan extends ForwardingCursor {
         Scan(Cursor cursor) {
-            this.cursor = cursor;
+            super(cursor);
         }
 
         @Override
@@ -124,16 +123,6 @@ public final class TransactionSnapshot implements Snapshot {
         }
 
         @Override
-        public byte[] key() {
-            return cursor.key();
-        }
-
-        @Override
-        public byte[] value() {
-            return cursor.value();
-        }
-
-        @Override
         public Optional<Duration> timeToLive() {
             ttlsRead = true;
             return cursor.timeToLive();
@@ -143,11 +132,6 @@ public final class TransactionSnapshot implements Snapshot {
         public Optional<Instant> expiry() {
             ttlsRead = true;
             return cursor.expiry();
-        }
-
-        @Override
-        public void close() throws IOException {
-            cursor.close();
         }
     }
 }

@@ -47,13 +47,6 @@ public final class Callbacks {
         });
     }
 
-    /** Returns a future that completes after the delay. */
-    public static CompletableFuture<@Nullable Void> pause(EventExecutor loop, long nanos) {
-        CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
-        later(loop, nanos, () -> over.complete(null));
-        return over;
-    }
-
     public static void later(EventExecutor loop, long nanos, Runnable work) {
         Future<?> _ = loop.schedule(() -> run(work), nanos, TimeUnit.NANOSECONDS);
     }

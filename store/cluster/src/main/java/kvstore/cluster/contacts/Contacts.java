@@ -13,10 +13,6 @@ import kvstore.net.Login;
  */
 public record Contacts(
         Partitions partitions, AddressBook addressBook, VotingRight votingRight, Login login, ClusterTiming timing) {
-    /** Creates contacts with the default timing. */
-    public Contacts(Partitions partitions, AddressBook addressBook, VotingRight votingRight, Login login) {
-        this(partitions, addressBook, votingRight, login, ClusterTiming.DEFAULT);
-    }
 
     /** Creates contacts with no partitions, no discovered addresses, and voting enabled. */
     public Contacts(Login login, ClusterTiming timing) {

@@ -264,14 +264,6 @@ public final class NodeClient extends PeerClient {
         void take(StateChunk piece) throws IOException;
     }
 
-    /**
-     * Streams a checkpoint of a group's store to the receiver, and blocks until it is complete. If the receiver fails,
-     * close this client.
-     */
-    public void backUp(BackUpRequest request, CopyReceiver receiver) throws IOException {
-        checkpoint(request).transferTo(receiver);
-    }
-
     /** Requests a checkpoint of a group's store, without blocking. Closing this client discards the checkpoint. */
     public Checkpoint checkpoint(BackUpRequest request) {
         return new Checkpoint(request);

@@ -79,14 +79,6 @@ public final class ExtensionHost {
      * it was rejected, and {@code FAILED} if its outcome is unknown.
      *
      * @param addsData whether to reject the command when the disks are full
-     */
-    public CompletableFuture<ByteString> propose(ByteString command, boolean addsData) {
-        return propose(command, addsData, () -> false);
-    }
-
-    /**
-     * As {@link #propose(ByteString, boolean)}, for a caller that may give up.
-     *
      * @param isAbandoned tested after a wait for the leader; if true, the command is not proposed
      */
     public CompletableFuture<ByteString> propose(ByteString command, boolean addsData, BooleanSupplier isAbandoned) {

@@ -85,12 +85,7 @@ public final class BackupRun {
      * @param warnings problems that did not prevent the backup, each with a suggested action
      */
     public record Result(
-            String name, Optional<Long> entries, long newBytes, long bytes, int removed, List<String> warnings) {
-        /** Creates a result without warnings. */
-        public Result(String name, Optional<Long> entries, long newBytes, long bytes, int removed) {
-            this(name, entries, newBytes, bytes, removed, List.of());
-        }
-    }
+            String name, Optional<Long> entries, long newBytes, long bytes, int removed, List<String> warnings) {}
 
     /**
      * Takes a backup, checks that it opens, and prunes older backups.

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
@@ -63,16 +62,6 @@ public final class StoredBackup {
      */
     public static StoredBackup find(Path given, Disk disk) throws IOException {
         return BackupSelector.of(given, disk).only();
-    }
-
-    /**
-     * Finds a backup in an object store as {@link BackupSelector#only} does.
-     *
-     * @param given {@code s3://bucket/prefix}, or the URL of a manifest
-     * @param targets opens the target at a URL
-     */
-    public static StoredBackup find(String given, Function<String, BackupBucket> targets) throws IOException {
-        return BackupSelector.of(given, targets).only();
     }
 
     /** Returns the file name of the manifest, such as {@code 20261222T020004Z.backup}. */

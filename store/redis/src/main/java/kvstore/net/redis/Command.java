@@ -3,7 +3,6 @@ package kvstore.net.redis;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * A command definition: its {@code COMMAND} metadata and its implementation.
@@ -23,13 +22,6 @@ record Command(String name, int arity, Set<String> flags, Keys keys, Preparation
         static final Keys FIRST_TWO = new Keys(1, 2, 1);
         static final Keys ALL = new Keys(1, -1, 1);
         static final Keys EVERY_SECOND = new Keys(1, -1, 2);
-
-        List<ByteString> in(List<ByteString> words) {
-            int end = last < 0 ? words.size() + last : last;
-            return IntStream.iterate(first, at -> at > 0 && at <= end, at -> at + step)
-                    .mapToObj(words::get)
-                    .toList();
-        }
     }
 
     /** Parses the words of a command. */
