@@ -52,7 +52,7 @@ public enum FaultScenario {
         return killed;
     }
 
-    /** Returns the name accepted by {@link #named}. */
+    /** Returns the name that reports show. */
     public String title() {
         return name().toLowerCase(Locale.ROOT);
     }
