@@ -32,9 +32,15 @@ class SuiteCoverageTest {
                         .filter(test -> test.name().endsWith("IT"))
                         .map(TestId::module)
                         .distinct())
-                .allSatisfy(module -> assertThat(Documentation.root().resolve(module + "/pom.xml"))
+                .allSatisfy(module -> assertThat(Documentation.root().resolve(pomWithThePluginsOf(module)))
                         .content()
                         .contains("<goal>integration-test</goal>"));
+    }
+
+    private static String pomWithThePluginsOf(String module) throws IOException {
+        String libraries = "packages/library/pom.xml";
+        String own = module + "/pom.xml";
+        return Files.readString(Documentation.root().resolve(own)).contains(libraries) ? libraries : own;
     }
 
     @Test
