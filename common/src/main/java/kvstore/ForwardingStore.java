@@ -4,8 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import kvstore.explain.Trace;
 import kvstore.internal.RangeDeletes;
+import kvstore.internal.Transactions;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +18,22 @@ import org.jspecify.annotations.Nullable;
  * Forwards calls to another store. Subclasses override some of them.
  *
  * <p><b>Intercepting writes.</b> {@link #put}, {@link #delete} and {@link #write} are forwarded independently, so
- * overriding one does not affect the others. A batch or a transaction never calls {@code put} or {@code delete}.
+ * overriding one does not affect the others. Range deletions and puts with a TTL go through an overridden {@link
+ * #write(WriteBatch)}, and are as atomic as in the decorated store.
  *
- * <p>A subclass that overrides {@link #write(WriteBatch)} expects to see every batch, so none bypasses it. Range
- * deletions and puts with a TTL go through that method, and are as atomic as in the decorated store. Transactions commit
- * through {@link #writeIf}, which such a subclass must override too.
+ * <p>Transactions commit through {@link #writeIf}. So that they bypass no check unnoticed, they cannot write if a
+ * subclass overrides {@code put}, {@code delete}, {@code deleteRange} or {@code write}, but not {@code writeIf}.
  */
 public abstract class ForwardingStore implements KeyValueStore {
+    private static final Set<String> WRITES = Set.of("put", "delete", "deleteRange", "write");
+
     protected final KeyValueStore store;
 
     /** Found on first use, by any thread. */
     private @Nullable Intercepted intercepted;
 
     /** What the subclass sees by overriding methods. */
-    private record Intercepted(boolean batches, boolean commits, boolean snapshots) {}
+    private record Intercepted(boolean gets, boolean writes, boolean batches, boolean commits, boolean snapshots) {}
 
     protected ForwardingStore(KeyValueStore store) {
         this.store = store;
@@ -36,6 +43,10 @@ public abstract class ForwardingStore implements KeyValueStore {
         Intercepted found = intercepted;
         if (found == null) {
             found = new Intercepted(
+                    overrides("get", byte[].class),
+                    Arrays.stream(KeyValueStore.class.getMethods())
+                            .filter(method -> WRITES.contains(method.getName()))
+                            .anyMatch(method -> overrides(method.getName(), method.getParameterTypes())),
                     overrides("write", WriteBatch.class),
                     overrides("writeIf", ReadSet.class, WriteBatch.class),
                     overrides("snapshot"));
@@ -46,7 +57,8 @@ public abstract class ForwardingStore implements KeyValueStore {
 
     private boolean overrides(String method, Class<?>... parameters) {
         try {
-            return getClass().getMethod(method, parameters).getDeclaringClass() != ForwardingStore.class;
+            Class<?> declaring = getClass().getMethod(method, parameters).getDeclaringClass();
+            return declaring != ForwardingStore.class && declaring != KeyValueStore.class;
         } catch (NoSuchMethodException e) {
             throw new LinkageError("a method of KeyValueStore has been renamed: " + method, e);
         }
@@ -60,6 +72,19 @@ public abstract class ForwardingStore implements KeyValueStore {
     @Override
     public byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException {
         return store.get(key, trace);
+    }
+
+    /** Calls an overridden {@link #get(byte[])} for each key, so the values may be from different instants. */
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        if (!intercepted().gets()) {
+            return store.getAll(keys);
+        }
+        List<byte @Nullable []> values = new ArrayList<>(keys.size());
+        for (byte[] key : keys) {
+            values.add(get(key));
+        }
+        return values;
     }
 
     @Override
@@ -121,21 +146,21 @@ public abstract class ForwardingStore implements KeyValueStore {
     /** Begins a transaction that reads from this store's {@link #snapshot}, and commits through its {@link #writeIf}. */
     @Override
     public StoreTransaction beginTransaction(Duration timeout) throws IOException {
-        return intercepted().batches()
-                        || intercepted().commits()
-                        || intercepted().snapshots()
-                ? KeyValueStore.super.beginTransaction(timeout)
+        if (intercepted().snapshots()) {
+            return KeyValueStore.super.beginTransaction(timeout);
+        }
+        return intercepted().writes() || intercepted().commits()
+                ? Transactions.beginThrough(this, store, timeout)
                 : store.beginTransaction(timeout);
     }
 
-    /** @throws UnsupportedOperationException if the subclass overrides {@link #write(WriteBatch)}, but not this method */
+    /** @throws UnsupportedOperationException if the subclass overrides another write method, but not this one */
     @Override
     public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
-        if (intercepted().batches() && !intercepted().commits()) {
-            throw new UnsupportedOperationException(
-                    "a transaction would bypass this store's write(WriteBatch); override"
-                            + " writeIf too, and call super.writeIf: class="
-                            + getClass().getName());
+        if (batch.size() > 0 && intercepted().writes() && !intercepted().commits()) {
+            throw new UnsupportedOperationException("a transaction would bypass the write methods that this store"
+                    + " overrides; override writeIf too, and call super.writeIf: class="
+                    + getClass().getName());
         }
         store.writeIf(reads, batch);
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ForwardingStoreTest {
     /** These are built from the forwarding store's other methods. */
-    private static final Set<String> NOT_FORWARDED = Set.of("transact", "runInTransaction", "getAll");
+    private static final Set<String> NOT_FORWARDED = Set.of("transact", "runInTransaction");
 
     @Test
     void everyCallIsForwardedUnlessItIsBuiltFromOthers() throws NoSuchMethodException {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
+import kvstore.codec.Deadline;
 import kvstore.codec.ExpiringValue;
 
 /** Starts transactions, for implementations of {@link KeyValueStore}. */
@@ -31,7 +32,22 @@ public final class Transactions {
     public static StoreTransaction begin(KeyValueStore store, SnapshotSource source, Duration timeout)
             throws IOException {
         checkTimeout(timeout);
-        return new BufferedTransaction(store, source, timeout);
+        return new BufferedTransaction(store, source, Deadline.after(timeout), null);
+    }
+
+    /**
+     * Begins a transaction of the decorated store that commits through the decorator. Unlike one on a plain snapshot, it
+     * reports a failover as a conflict.
+     */
+    public static StoreTransaction beginThrough(KeyValueStore decorator, KeyValueStore decorated, Duration timeout)
+            throws IOException {
+        StoreTransaction begun = decorated.beginTransaction(timeout);
+        if (begun instanceof BufferedTransaction buffered) {
+            buffered.commitThrough(decorator);
+            return buffered;
+        }
+        begun.close();
+        return begin(decorator, decorator::snapshot, timeout);
     }
 
     /** Rejects a timeout that is not positive. */

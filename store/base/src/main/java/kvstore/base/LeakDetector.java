@@ -16,10 +16,17 @@ public final class LeakDetector {
     /** Guarded by the class. */
     private static @Nullable Cleaner cleaner;
 
-    private final Path directory;
+    /** The detector of all connections to servers. */
+    public static final LeakDetector REMOTE = new LeakDetector("store=remote");
+
+    private final String store;
 
     public LeakDetector(Path directory) {
-        this.directory = directory;
+        this("directory=" + directory);
+    }
+
+    private LeakDetector(String store) {
+        this.store = store;
     }
 
     /**
@@ -48,8 +55,8 @@ public final class LeakDetector {
         if (leaked > 0) {
             LOG.warn(
                     "a cursor, snapshot or transaction was never closed, and retained old data until it was garbage"
-                            + " collected; use try-with-resources: directory={}, count={}",
-                    directory,
+                            + " collected; use try-with-resources: {}, count={}",
+                    store,
                     leaked);
         }
     }

@@ -100,6 +100,43 @@ class DecoratedStoreTest {
     }
 
     @Test
+    void transactionDoesNotBypassAnOverriddenPutOrDelete() throws IOException {
+        try (KeyValueStore store = open("leveled")) {
+            KeyValueStore checksPuts = new ForwardingStore(store) {
+                @Override
+                public void put(byte[] key, byte[] value) {
+                    throw new IllegalStateException("forbidden");
+                }
+            };
+            KeyValueStore checksDeletes = new ForwardingStore(store) {
+                @Override
+                public void delete(byte[] key) {
+                    throw new IllegalStateException("forbidden");
+                }
+            };
+
+            for (KeyValueStore decorator : List.of(checksPuts, checksDeletes)) {
+                assertThatThrownBy(() -> decorator.runInTransaction(DecoratedStoreTest::putIfAbsent))
+                        .hasMessageContaining("override writeIf too");
+                decorator.runInTransaction(
+                        transaction -> assertThat(transaction.get(KEY)).isNull());
+            }
+        }
+    }
+
+    @Test
+    void multiGetDoesNotBypassAnOverriddenGet() throws IOException {
+        try (KeyValueStore store = new ForwardingStore(open("leveled")) {
+            @Override
+            public byte[] get(byte[] key) {
+                return KEY;
+            }
+        }) {
+            assertThat(store.getAll(List.of(KEY))).containsExactly(KEY);
+        }
+    }
+
+    @Test
     void rangeDeletionOfADecoratorIsOneBatch() throws IOException {
         try (KeyValueStore store = new ForwardingStore(filled("leveled")) {}) {
             store.deleteRange(KeyRange.all());

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import kvstore.StoreOptions;
 import kvstore.base.BackgroundWork;
 import kvstore.base.FlightRecording;
+import kvstore.codec.Deadline;
 import kvstore.directory.DataDirectory;
 import kvstore.internal.ResourcePool;
 import kvstore.io.internal.BackgroundThreads;
@@ -82,14 +83,17 @@ final class Flusher {
         work.wake();
     }
 
-    /** Blocks until at most {@code frozen} frozen memtables remain. Throws if the flusher fails or stops first. */
-    void awaitAtMost(int frozen) throws IOException {
-        await(() -> view.peek().frozen().size() <= frozen);
+    /**
+     * Blocks until at most {@code frozen} frozen memtables remain, or returns {@code false} at the deadline. Throws if the
+     * flusher fails or stops first.
+     */
+    boolean awaitAtMost(int frozen, @Nullable Deadline deadline) throws IOException {
+        return await(() -> view.peek().frozen().size() <= frozen, deadline);
     }
 
     /** Blocks until the memtable of the given log and all older memtables have been flushed. */
     void awaitFlushed(long number) throws IOException {
-        await(() -> view.peek().frozen().stream().allMatch(full -> full.number() > number));
+        await(() -> view.peek().frozen().stream().allMatch(full -> full.number() > number), null);
     }
 
     /** Flushes the remaining frozen memtables if possible, then stops the flusher. */
@@ -215,17 +219,25 @@ final class Flusher {
         }
     }
 
-    private void await(BooleanSupplier done) throws IOException {
-        synchronized (monitor) {
-            waitUntil(() -> done.getAsBoolean() || latch.failed() || ended);
-        }
-        if (!done.getAsBoolean()) {
+    private boolean await(BooleanSupplier done, @Nullable Deadline deadline) throws IOException {
+        boolean inTime = Uninterruptible.await(() -> {
+            synchronized (monitor) {
+                while (!done.getAsBoolean() && !latch.failed() && !ended) {
+                    if (deadline == null) {
+                        monitor.wait();
+                    } else if (deadline.remainingNanos() > 0) {
+                        TimeUnit.NANOSECONDS.timedWait(monitor, deadline.remainingNanos());
+                    } else {
+                        return false;
+                    }
+                }
+                return true;
+            }
+        });
+        if (inTime && !done.getAsBoolean()) {
             latch.check();
             throw new IllegalStateException("the store is closed");
         }
-    }
-
-    private void waitUntil(BooleanSupplier condition) {
-        Uninterruptible.waitUntil(monitor, condition);
+        return inTime;
     }
 }

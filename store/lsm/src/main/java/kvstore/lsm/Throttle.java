@@ -3,7 +3,9 @@ package kvstore.lsm;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import kvstore.TransactionTimeoutException;
 import kvstore.base.FlightRecording;
+import kvstore.codec.Deadline;
 import kvstore.watch.StoreEvent;
 import kvstore.watch.StoreListener;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +56,25 @@ final class Throttle {
 
     /** Returns whether a commit group can be written without waiting. */
     boolean isReady(ReadView current, long memtableBytes) {
-        boolean full = current.frozen().size() >= MAX_FROZEN && current.active().usedBytes() >= memtableBytes;
-        return !full && (!owes || System.nanoTime() - nextAt >= 0);
+        return !isFull(current, memtableBytes) && (!owes || System.nanoTime() - nextAt >= 0);
+    }
+
+    private static boolean isFull(ReadView current, long memtableBytes) {
+        return current.frozen().size() >= MAX_FROZEN && current.active().usedBytes() >= memtableBytes;
+    }
+
+    /** Waits until a commit group can be written without waiting, or throws at the deadline. */
+    void awaitReady(CurrentView view, MemtableLimit room, @Nullable Deadline deadline) throws IOException {
+        if (owes) {
+            if (deadline != null && nextAt - System.nanoTime() > deadline.remainingNanos()) {
+                deadline.parkUntil(() -> false);
+                throw new TransactionTimeoutException(deadline.timeout());
+            }
+            payFor(view.peek().frozen().size());
+        }
+        if (isFull(view.peek(), room.limitBytes())) {
+            hold(deadline);
+        }
     }
 
     /**
@@ -120,18 +139,21 @@ final class Throttle {
         return taken;
     }
 
-    /** Blocks until another memtable may be frozen. */
+    /** Blocks until another memtable may be frozen, or throws at the deadline. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the leader updates it
-    void hold() throws IOException {
+    void hold(@Nullable Deadline deadline) throws IOException {
         @Nullable WriteStallEvent event = FlightRecording.hasBegun() ? WriteStallEvent.begun() : null;
         long start = System.nanoTime();
-        flusher.awaitAtMost(MAX_FROZEN - 1);
+        boolean inTime = flusher.awaitAtMost(MAX_FROZEN - 1, deadline);
         long taken = System.nanoTime() - start;
         heldNanos += taken;
         if (event != null) {
             event.ended(ALL_FULL, MAX_FROZEN);
         }
         listener.happened(new StoreEvent.WritersWaited(ALL_FULL, taken));
+        if (deadline != null && !inTime) {
+            throw new TransactionTimeoutException(deadline.timeout());
+        }
     }
 
     long slowedMillis() {

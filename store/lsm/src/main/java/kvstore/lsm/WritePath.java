@@ -7,6 +7,7 @@ import kvstore.Durability;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
+import kvstore.codec.Deadline;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
 import kvstore.directory.DataDirectory;
@@ -144,6 +145,11 @@ final class WritePath {
         }
 
         @Override
+        public void awaitReady(@Nullable Deadline deadline) throws IOException {
+            throttle.awaitReady(view, room, deadline);
+        }
+
+        @Override
         public void runDeferredTask() {
             freezeForRequests();
         }
@@ -215,7 +221,7 @@ final class WritePath {
             return log.number() - 1;
         }
         if (current.frozen().size() >= Throttle.MAX_FROZEN) {
-            throttle.hold();
+            throttle.hold(null);
         }
         try {
             LogWriter sealed = log;

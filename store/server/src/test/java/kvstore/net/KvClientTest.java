@@ -212,6 +212,36 @@ class KvClientTest {
     }
 
     @Test
+    void unreachableCursorsAndSnapshotsAreReleasedAndReachableOnesAreNot() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            client.put(bytes("k" + i), new byte[100_000]);
+        }
+        try (Snapshot kept = client.snapshot()) {
+            double before = openViews();
+            forgetCursorsAndASnapshot();
+
+            Eventually.isTrue(() -> {
+                System.gc();
+                return openViews() == before;
+            });
+
+            assertThat(keys(kept.scan(KeyRange.all()))).hasSize(10);
+        }
+    }
+
+    @SuppressWarnings("MustBeClosedChecker")
+    private void forgetCursorsAndASnapshot() throws IOException {
+        assertThat(client.scan(KeyRange.all()).next()).isTrue();
+        Cursor ofSnapshot = client.snapshot().scan(KeyRange.all());
+        System.gc();
+        assertThat(ofSnapshot.next()).isTrue();
+    }
+
+    private double openViews() {
+        return served.store.stats().value("open_views").orElseThrow();
+    }
+
+    @Test
     void aSnapshotKeepsWhatItShows() throws IOException {
         client.put(bytes("k"), bytes("old"));
 

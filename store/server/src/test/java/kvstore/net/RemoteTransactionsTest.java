@@ -21,8 +21,11 @@ import java.util.function.UnaryOperator;
 import kvstore.ConflictException;
 import kvstore.Cursor;
 import kvstore.Entry;
+import kvstore.ForwardingStore;
 import kvstore.KeyRange;
+import kvstore.KeyValueStore;
 import kvstore.Limits;
+import kvstore.ReadSet;
 import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
@@ -177,6 +180,29 @@ class RemoteTransactionsTest {
 
             assertThat(attempts).hasValueGreaterThanOrEqualTo(2);
             assertThat(front.writes).hasSize(1);
+            assertThat(served.store.get(KEY)).isEqualTo(VALUE);
+        }
+    }
+
+    @Test
+    void aDecoratorThatSeesCommitsAlsoRetriesAfterALostConnection() throws IOException {
+        AtomicInteger attempts = new AtomicInteger();
+        AtomicInteger commits = new AtomicInteger();
+        try (KeyValueStore decorator = new ForwardingStore(connect()) {
+            @Override
+            public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+                commits.incrementAndGet();
+                super.writeIf(reads, batch);
+            }
+        }) {
+            decorator.runInTransaction(transaction -> {
+                if (attempts.incrementAndGet() == 1) {
+                    proxy.cut();
+                }
+                putIfAbsent(transaction);
+            });
+
+            assertThat(commits).hasValue(1);
             assertThat(served.store.get(KEY)).isEqualTo(VALUE);
         }
     }

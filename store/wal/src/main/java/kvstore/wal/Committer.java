@@ -102,6 +102,9 @@ public final class Committer {
             return true;
         }
 
+        /** Waits for the background work that would stall the next group, or throws at the leader's deadline. */
+        default void awaitReady(@Nullable Deadline deadline) throws IOException {}
+
         /**
          * Runs the task requested by {@link #requestDeferredTask}. Does not throw: failures are stored for the threads that
          * await the task.
@@ -278,6 +281,7 @@ public final class Committer {
             runDeferredTaskIfDue(); // also here, because under constant load leadership may never be free
             latch.check();
             checkOpen.run();
+            target.awaitReady(own.commitDeadline()); // before the group forms, so that its members can time out
             begun = true;
             delay.await(concurrentWriters, groupNanos);
             gather(own, trace);

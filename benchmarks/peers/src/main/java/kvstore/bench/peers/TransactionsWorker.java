@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionsWorker {
     private static final int SYNC_THREADS = 16;
     private static final int BURST_TRANSFERS = 10_000;
-    private static final int BURST_ROUNDS = 5;
+    private static final int BURST_ROUNDS = 2;
     private static final int BATCH_KEYS = 1_000;
     private static final int WARM_UP_STORES = 50;
     private static final int WARM_UP_RANGES = 200;
@@ -110,8 +110,8 @@ public final class TransactionsWorker {
     private void bursts() throws IOException, InterruptedException {
         try (Store store = open(true)) {
             Transfers.among(2 * BURST_TRANSFERS, store.bank());
+            cpuMicrosPerTransfer(store.bank(), 1_000); // warm-up
             for (int atOnce : List.of(100, 1_000, 10_000)) {
-                cpuMicrosPerTransfer(store.bank(), atOnce); // warm-up
                 measured.add(
                         String.format(Locale.ROOT, "CPU microseconds per transfer, %,d virtual threads", atOnce),
                         cpuMicrosPerTransfer(store.bank(), atOnce));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.link.Failures;
@@ -25,6 +26,7 @@ public final class PageStream extends ClientCall.Listener<ScanPage> {
     private final OpenCalls calls;
     private final Duration timeout;
     private final Function<Status, String> explain;
+    private final AtomicBoolean cancelled = new AtomicBoolean();
 
     /** The last use of the call. Uses are chained, because the call starts in whichever thread admits it. */
     private volatile CompletableFuture<?> used;
@@ -83,9 +85,15 @@ public final class PageStream extends ClientCall.Listener<ScanPage> {
                 TimeUnit.MILLISECONDS);
     }
 
-    void cancel() {
+    /** Ends the call, and returns whether it was still open. Further calls have no effect. */
+    boolean cancel() {
+        if (cancelled.getAndSet(true)) {
+            return false;
+        }
+        boolean wasOpen = lost == null;
         calls.withdraw(call);
         used = used.thenRun(() -> call.cancel("the cursor is closed", null));
+        return wasOpen;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package kvstore.net.client;
 
 import java.io.IOException;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import kvstore.Cursor;
+import kvstore.base.LeakDetector;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Entry;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cursor over a scan on a server. From the second page on, it prefetches the next page, so at most two pages are in
- * memory.
+ * memory. The scan is cancelled if the cursor becomes unreachable.
  */
 public final class RemoteCursor implements Cursor {
     /** Many scans stop after a few keys, so the first page is small; the size doubles with each page. */
@@ -32,6 +35,8 @@ public final class RemoteCursor implements Cursor {
     private final PageStream pages;
     private final CallTimeout timeout;
     private final boolean mayGoOn;
+    private final Cleaner.Cleanable watch;
+    private @Nullable RemoteSnapshot snapshot;
     private int pageBytes = FIRST_PAGE_BYTES;
     private int largestPageBytes = LARGEST_PAGE_BYTES;
     private @Nullable CompletableFuture<ScanPage> ahead;
@@ -47,6 +52,7 @@ public final class RemoteCursor implements Cursor {
         this.entries = first.getEntriesList();
         this.lastPage = first.getEnd();
         this.mayGoOn = first.getMayGoOn();
+        this.watch = lastPage ? () -> {} : LeakDetector.REMOTE.watch(this, () -> pages.cancel() ? 1 : 0);
     }
 
     /**
@@ -56,12 +62,14 @@ public final class RemoteCursor implements Cursor {
      * @param firstPage decorates the future of the first page
      */
     static RemoteCursor begin(
+            RemoteSnapshot snapshot,
             ReadConnection connection,
             ScanRequest request,
             boolean isShard,
             CallTimeout timeout,
             UnaryOperator<CompletableFuture<ScanPage>> firstPage) {
         RemoteCursor cursor = new RemoteCursor(connection, connection.pages(), ScanPage.getDefaultInstance(), timeout);
+        cursor.snapshot = snapshot;
         cursor.largestPageBytes = isShard ? LARGEST_SHARD_PAGE_BYTES : LARGEST_PAGE_BYTES;
         cursor.ahead = firstPage.apply(cursor.pages.next(
                 request.toBuilder().setPageBytes(FIRST_PAGE_BYTES).build()));
@@ -135,7 +143,12 @@ public final class RemoteCursor implements Cursor {
     public void close() {
         if (!closed) {
             closed = true;
-            pages.cancel();
+            try {
+                pages.cancel();
+                watch.clean();
+            } finally {
+                Reference.reachabilityFence(this);
+            }
         }
     }
 
@@ -150,6 +163,15 @@ public final class RemoteCursor implements Cursor {
     }
 
     private ScanPage turnPage() throws IOException {
+        try {
+            return awaitPage();
+        } finally {
+            Reference.reachabilityFence(snapshot); // even in the last call of a cursor that is never closed
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    private ScanPage awaitPage() throws IOException {
         if (ahead == null) {
             ahead = ask(); // kept if the wait fails: a second request would skip this page
         }

@@ -2,6 +2,8 @@ package kvstore.net.client;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -10,6 +12,7 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
+import kvstore.base.LeakDetector;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.Get;
@@ -21,13 +24,17 @@ import kvstore.net.v1.ScanRequest;
 import kvstore.net.v1.SnapshotLease;
 import org.jspecify.annotations.Nullable;
 
-/** A handle to a leased snapshot on a server. It is valid only as long as the connection that opened it. */
+/**
+ * A handle to a leased snapshot on a server. It is valid only as long as the connection that opened it, and is released
+ * if it becomes unreachable. Its cursors and unanswered reads keep it reachable.
+ */
 public final class RemoteSnapshot implements VersionedSnapshot {
     private final ReadConnection connection;
     private final long id;
     private final List<ReadPoint> readPoints;
     private final boolean isShard;
     private final CallTimeout timeout;
+    private final Cleaner.Cleanable watch;
 
     // Set once, by close.
     private volatile boolean closed;
@@ -42,6 +49,7 @@ public final class RemoteSnapshot implements VersionedSnapshot {
         this.id = lease.getSnapshot();
         this.readPoints = lease.getReadPointsList();
         connection.leases().add(lease);
+        this.watch = LeakDetector.REMOTE.watch(this, () -> connection.leases().release(lease.getSnapshot()) ? 1 : 0);
     }
 
     /**
@@ -111,8 +119,15 @@ public final class RemoteSnapshot implements VersionedSnapshot {
                 .setKey(ByteString.copyFrom(key))
                 .setSnapshot(id)
                 .build();
-        return timeout.limit(ReplyDecoder.result(
-                watched(connection.ask(Request.newBuilder().setGet(get).build())), decode));
+        CompletableFuture<Reply> answer =
+                watched(connection.ask(Request.newBuilder().setGet(get).build()));
+        return timeout.limit(ReplyDecoder.result(answer, reply -> {
+            try {
+                return decode.apply(reply);
+            } finally {
+                Reference.reachabilityFence(this);
+            }
+        }));
     }
 
     @Override
@@ -136,12 +151,17 @@ public final class RemoteSnapshot implements VersionedSnapshot {
     @Override
     public void close() {
         closed = true;
-        connection.leases().release(id);
+        try {
+            connection.leases().release(id);
+            watch.clean();
+        } finally {
+            Reference.reachabilityFence(this);
+        }
     }
 
     private RemoteCursor begin(ScanRequest request) {
         checkOpen();
-        return RemoteCursor.begin(connection, request, isShard, timeout, this::watched);
+        return RemoteCursor.begin(this, connection, request, isShard, timeout, this::watched);
     }
 
     private <T> CompletableFuture<T> watched(CompletableFuture<T> answer) {

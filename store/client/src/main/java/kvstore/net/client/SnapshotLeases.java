@@ -34,12 +34,14 @@ public final class SnapshotLeases {
         }
     }
 
-    /** Closes a snapshot on the server, unless it is already closed. If the request is lost, the lease expires. */
-    void release(long id) {
-        if (open.remove(id)) {
+    /** Closes a snapshot on the server, and returns whether it was open. If the request is lost, the lease expires. */
+    boolean release(long id) {
+        boolean wasOpen = open.remove(id);
+        if (wasOpen) {
             send(Request.newBuilder()
                     .setCloseSnapshot(CloseSnapshot.newBuilder().setSnapshot(id)));
         }
+        return wasOpen;
     }
 
     /** Ignores the replies, because the next read of a snapshot reports a failure. */
