@@ -28,8 +28,8 @@ final class CombinedCommit {
     /** Limits the attempts that one conflict with another process wastes. */
     private static final int MAX_FOLLOWERS = 100;
 
-    /** Limits how long the members wait for each other's bodies. */
-    private static final Duration INVITING_TIME = Duration.ofMillis(100);
+    /** How long the leader invites, unless its own attempt took longer: the slower the store, the more it saves. */
+    private static final long INVITING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final BufferedTransaction leader;
     private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
@@ -46,9 +46,10 @@ final class CombinedCommit {
     }
 
     /** Commits the leader's transaction together with those that accept an invitation. */
-    void lead(RetryQueue.Turn turn, Kind kind) throws IOException {
+    void lead(RetryQueue.Turn turn, Kind kind, long attemptNanos) throws IOException {
         try {
-            if (gather(turn, kind) == 0) {
+            long invitingNanos = Math.min(Math.max(INVITING_NANOS, attemptNanos), deadline.remainingNanos() / 4);
+            if (gather(turn, kind, Duration.ofNanos(invitingNanos)) == 0) {
                 leader.commit();
                 return;
             }
@@ -70,8 +71,8 @@ final class CombinedCommit {
     }
 
     /** Appends the followers' writes to the leader's, and returns the number of followers. */
-    private int gather(RetryQueue.Turn turn, Kind kind) throws IOException {
-        Deadline inviting = Deadline.after(INVITING_TIME);
+    private int gather(RetryQueue.Turn turn, Kind kind, Duration invitingTime) throws IOException {
+        Deadline inviting = Deadline.after(invitingTime);
         int followers = 0;
         Write latest = leader.onlyUpdate();
         while (latest != null && followers < MAX_FOLLOWERS && inviting.remainingNanos() > 0) {
@@ -121,7 +122,7 @@ final class CombinedCommit {
 
         /** Leaves time to commit without a follower whose body is slow. */
         private @Nullable Reply awaitReply() {
-            long nanos = Math.min(RetryQueue.MAX_TURN_NANOS / 2, deadline.remainingNanos() / 2);
+            long nanos = Math.min(RetryQueue.TURN_NANOS / 2, deadline.remainingNanos() / 2);
             return reply.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).join();
         }
 

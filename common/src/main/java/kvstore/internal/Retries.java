@@ -93,7 +93,7 @@ public final class Retries {
             CombinedCommit.Kind kind =
                     turn == null || transaction == null ? null : transaction.kind(deadline.timeout());
             if (kind != null && turn != null && transaction != null) {
-                new CombinedCommit(transaction, deadline).lead(turn, kind);
+                new CombinedCommit(transaction, deadline).lead(turn, kind, attemptNanos());
             } else {
                 begun.commit();
             }
@@ -139,7 +139,7 @@ public final class Retries {
             if (key != null && (turn == null || !turn.key.equals(key))) {
                 endTurn();
                 turn = RetryQueue.join(key, kind);
-                invitation = turn.await(deadline);
+                invitation = turn.await(deadline, attemptNanos());
                 return;
             }
             if (key != null && turn != null) {
@@ -158,13 +158,16 @@ public final class Retries {
     /** Starts at the duration of an attempt: microseconds in an embedded store, and milliseconds in a cluster. */
     private void backOff() throws InterruptedException {
         long remainingNanos = deadline.remainingNanos();
-        long attemptNanos = TimeUnit.NANOSECONDS.convert(remaining) - remainingNanos;
-        backoffNanos = Math.clamp(backoffNanos == 0 ? attemptNanos : 2 * backoffNanos, 1, MAX_BACKOFF_NANOS);
+        backoffNanos = Math.clamp(backoffNanos == 0 ? attemptNanos() : 2 * backoffNanos, 1, MAX_BACKOFF_NANOS);
         long nanos = ThreadLocalRandom.current().nextLong(MIN_BACKOFF_NANOS + backoffNanos);
         LockSupport.parkNanos(Math.min(nanos, remainingNanos));
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+    }
+
+    private long attemptNanos() {
+        return TimeUnit.NANOSECONDS.convert(remaining) - deadline.remainingNanos();
     }
 
     private void endTurn() {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetryQueue {
     /** How long a turn excludes the next one. A body may be slow, or wait for a transaction that is queued after it. */
-    static final long MAX_TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The queues that have members. Static, because {@code transact} is a default method of an interface. */
     private static final Map<Key, RetryQueue> QUEUES = new ConcurrentHashMap<>();
@@ -84,12 +84,16 @@ final class RetryQueue {
             this.kind = kind;
         }
 
-        /** Blocks until this turn begins, the deadline passes, or the current turn sends the returned invitation. */
-        CombinedCommit.@Nullable Invitation await(Deadline deadline) throws InterruptedException {
+        /**
+         * Blocks until this turn begins, the deadline passes, or the current turn sends the returned invitation.
+         *
+         * @param attemptNanos the duration of the last attempt; on a slow store, turns must be longer or they all overlap
+         */
+        CombinedCommit.@Nullable Invitation await(Deadline deadline, long attemptNanos) throws InterruptedException {
             lock.lock();
             try {
                 waiting.add(this);
-                long patienceNanos = MAX_TURN_NANOS;
+                long patienceNanos = Math.max(TURN_NANOS, Math.min(4 * attemptNanos, deadline.remainingNanos() / 4));
                 while (invitation == null && current != this && deadline.remainingNanos() > 0) {
                     if (waiting.getFirst() != this) {
                         changed.awaitNanos(deadline.remainingNanos());
