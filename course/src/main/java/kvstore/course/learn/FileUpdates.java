@@ -71,7 +71,7 @@ final class FileUpdates {
         renamed = RenamedFiles.find(week, removed, bases.addedLater(given));
         List<String> outdated = new ArrayList<>();
         for (String name : given.keySet()) {
-            if (!files.exists(name) || !MergeBases.isSame(bases.of(name), newer(name)) || namesOldType(name)) {
+            if (!files.exists(name) || isOutdated(name)) {
                 outdated.add(name);
             }
         }
@@ -99,6 +99,15 @@ final class FileUpdates {
             remove(name);
         }
         describe(added);
+    }
+
+    /** An own design whose entry class the student has replaced, markers and all, has nothing of ours to update. */
+    private boolean isOutdated(String name) throws IOException {
+        String base = bases.of(name);
+        if (base.isEmpty() && Track.isOwn(name) && hasExercises(name)) {
+            return false;
+        }
+        return !MergeBases.isSame(base, newer(name)) || namesOldType(name);
     }
 
     /**

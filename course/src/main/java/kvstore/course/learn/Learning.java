@@ -129,7 +129,6 @@ public final class Learning {
         }
         if (task.track() == Track.OWN && later.isEmpty()) {
             lines.addAll(ownDone(task, copy));
-            lines.addAll(task.equals(exercise) ? nextWeek(copy) : List.of());
         }
         Optional<Task> next = later.stream().filter(each -> !each.deeper()).findFirst();
         if (next.isPresent()) {

@@ -56,6 +56,18 @@ class OwnDesignTest {
     }
 
     @Test
+    void entryClassThatIsReplacedWholeIsNoConflict() throws IOException {
+        Learning.of(WEEK1, root).start(student.copy(WEEK1));
+        assertThat(learn(WEEK1, "start", "own-map")).isZero();
+        String mine = "package kvstore.own.map;\n\npublic final class OwnMap {}\n";
+        Path entry = Files.writeString(student.source(WEEK1, "own/map/OwnMap"), mine);
+
+        CopyUpdate.open(Exercises.of(WEEK1, root), student.copy(WEEK1), notes::add);
+
+        assertThat(entry).hasContent(mine);
+    }
+
+    @Test
     @LongTest
     void checkStopsAtTheFirstStageThatFails() throws IOException {
         student.solve(WEEK1);
