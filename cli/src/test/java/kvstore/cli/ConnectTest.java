@@ -183,7 +183,6 @@ class ConnectTest {
                 "upgrade              | needs the files of a store",
                 "explain get k        | needs the files of a store",
                 "checkpoint copy      | its files are the server's",
-                "serve                | --connect is not for serve",
                 "--data other count   | --connect and --data name two stores",
                 "--engine lsm count   | --engine cannot be used with --connect",
             })

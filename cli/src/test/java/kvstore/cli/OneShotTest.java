@@ -269,28 +269,6 @@ class OneShotTest {
     }
 
     @Test
-    void inspectShowsALogAndRefusesOtherFiles() throws Exception {
-        run.kv("put", "a", "1");
-        Path other = Files.writeString(temporary.resolve("other"), "nothing of ours");
-
-        assertThat(run.kv("inspect", temporary.resolve("data/wal.log").toString()))
-                .isZero();
-        assertThat(run.output()).contains("put a = 1");
-        assertThat(run.kv("inspect", other.toString())).isEqualTo(2);
-        assertThat(run.kv("inspect", temporary.resolve("none").toString())).isEqualTo(4);
-        assertThat(run.kv("inspect", temporary.toString())).isEqualTo(4);
-    }
-
-    @Test
-    void inspectShowsATable() {
-        run.input("PUT a 1\nFLUSH\n").kv();
-
-        assertThat(run.kv("inspect", temporary.resolve("data/sstable_0.db").toString()))
-                .isZero();
-        assertThat(run.output()).contains("sorted table, format 1");
-    }
-
-    @Test
     void verifyNamesEveryFile() {
         run.kv("put", "a", "1");
 

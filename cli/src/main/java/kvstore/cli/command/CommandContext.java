@@ -21,9 +21,9 @@ import kvstore.directory.ClockMarks;
 import kvstore.directory.DataDirectory;
 import kvstore.io.Closing;
 import kvstore.net.ClusterStore;
+import kvstore.net.link.OneShard;
 import kvstore.replication.Role;
 import kvstore.replication.Standbys;
-import kvstore.sharded.ShardedStore;
 import org.jspecify.annotations.Nullable;
 
 /** The context of one command: its standard streams, its flags, and access to the store that the flags select. */
@@ -97,7 +97,7 @@ public final class CommandContext {
         try {
             if (flags.server().isEmpty()
                     && !flags.mine
-                    && ShardedStore.sharing(ObservedEngine.unobserved(store)).isPresent()) {
+                    && ObservedEngine.unobserved(store).get(OneShard.LIST.toByteArray()) != null) {
                 throw new IllegalArgumentException(flags.directoryPath() + " holds only one shard; serve it, and use"
                         + " --sharded --connect with all servers, or add --per-server to scan, count or export it");
             }

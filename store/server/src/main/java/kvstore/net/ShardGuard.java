@@ -1,8 +1,8 @@
 package kvstore.net;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static kvstore.net.link.OneShard.LIST;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Any.
  */
 public final class ShardGuard {
-    /** The key of the server list, and the prefix of the other reserved keys. */
-    private static final ByteString LIST = ByteString.copyFromUtf8("\0kv-shards");
-
     private static final Failure RESERVED = Failures.of(
             Reason.INVALID,
             "the key of a zero byte and 'kv-shards' is reserved for the list of sharded servers; choose another key");

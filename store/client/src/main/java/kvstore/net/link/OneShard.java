@@ -1,5 +1,6 @@
 package kvstore.net.link;
 
+import com.google.protobuf.ByteString;
 import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -14,6 +15,9 @@ import io.grpc.stub.MetadataUtils;
  * one server of a sharded store rejects reads.
  */
 public final class OneShard implements ServerInterceptor {
+    /** The key under which a sharded server stores the server list, and the prefix of its other reserved keys. */
+    public static final ByteString LIST = ByteString.copyFromUtf8("\0kv-shards");
+
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("kv-one-shard", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Boolean> EXPECTED = Context.keyWithDefault("kvstore.oneShard", false);
