@@ -12,6 +12,7 @@ import kvstore.explain.Outcome;
 import kvstore.explain.Trace;
 import kvstore.internal.RangeDeletes;
 import kvstore.internal.Retries;
+import kvstore.internal.TransactionCounters;
 import kvstore.internal.Transactions;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
@@ -92,8 +93,8 @@ public interface KeyValueStore extends Reader, Closeable {
 
     /**
      * Runs the body in a transaction, commits it, and returns the body's result. After a conflict, runs the body again;
-     * this process's transactions that update the same key then take turns, and may share one commit. Any other
-     * exception is propagated, so a transaction never commits twice. If the body throws, nothing is written.
+     * this process's transactions that update the same key then take turns. Any other exception is propagated without a
+     * retry, so a transaction never commits twice. If the body throws, nothing is written.
      *
      * @param timeout the limit for all attempts together, including the waits between them
      * @throws TransactionTimeoutException if no attempt reached its commit in time; nothing was written
@@ -101,7 +102,16 @@ public interface KeyValueStore extends Reader, Closeable {
     default <T extends @Nullable Object> T transact(Duration timeout, StoreTransaction.Body<T> body)
             throws IOException {
         Objects.requireNonNull(body, "body");
-        return Retries.run(timeout, retries -> retries.transact(this, body));
+        return Retries.run(timeout, retries -> {
+            if (retries.isRetrying()) {
+                TransactionCounters.countRetry(this);
+            }
+            try (StoreTransaction transaction = beginTransaction(retries.remaining())) {
+                T result = retries.runBody(body, transaction);
+                transaction.commit();
+                return result;
+            }
+        });
     }
 
     /** Like {@link #transact(StoreTransaction.Body)}, for a body without a result. */

@@ -11,7 +11,6 @@ import java.util.Optional;
 import kvstore.ConflictException;
 import kvstore.Cursor;
 import kvstore.Entry;
-import kvstore.ForwardingStore;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
@@ -20,7 +19,6 @@ import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.TransactionTimeoutException;
-import kvstore.WriteBatch;
 import kvstore.codec.Deadline;
 import kvstore.codec.ExpiringValue;
 import kvstore.internal.WriteBuffer.Write;
@@ -32,14 +30,10 @@ import org.jspecify.annotations.Nullable;
  * The store validates those ranges and applies the writes in {@link KeyValueStore#writeIf}.
  */
 final class BufferedTransaction implements StoreTransaction {
-    /** Well below the write limit of a server or cluster, even with a follower's write of the same size. */
-    private static final int MAX_COMBINED_BYTES = 64 << 10;
-
     /** Replaced only by {@link #commitThrough}, before the first use. */
     private KeyValueStore store;
 
     private final Snapshot snapshot;
-    private final boolean ownsSnapshot;
     private final Transactions.SnapshotSource source;
     private final Deadline deadline;
     private final Thread owner = Thread.currentThread();
@@ -48,25 +42,15 @@ final class BufferedTransaction implements StoreTransaction {
     private final TransactionReads reads = new TransactionReads();
     private final List<TransactionCursor> openCursors = new ArrayList<>(0);
     private boolean inBody;
-    private boolean readsUnchecked;
 
     /** Volatile so that another thread can close a transaction that has ended. */
     private volatile boolean ended;
 
-    /** Applies a commit, like {@link KeyValueStore#writeIf}. */
-    interface Writer {
-        void writeIf(ReadSet reads, WriteBatch batch) throws IOException;
-    }
-
-    /** @param shared the snapshot of another transaction, or {@code null} to take one */
-    BufferedTransaction(
-            KeyValueStore store, Transactions.SnapshotSource source, Deadline deadline, @Nullable Snapshot shared)
-            throws IOException {
+    BufferedTransaction(KeyValueStore store, Transactions.SnapshotSource source, Duration timeout) throws IOException {
         this.store = store;
         this.source = source;
-        this.deadline = deadline;
-        this.ownsSnapshot = shared == null;
-        this.snapshot = shared == null ? source.snapshot() : shared;
+        this.deadline = Deadline.after(timeout);
+        this.snapshot = source.snapshot();
     }
 
     void commitThrough(KeyValueStore decorator) {
@@ -101,7 +85,6 @@ final class BufferedTransaction implements StoreTransaction {
     @Override
     public Reader unchecked() {
         checkOpen();
-        readsUnchecked = true;
         return new View(false);
     }
 
@@ -150,10 +133,6 @@ final class BufferedTransaction implements StoreTransaction {
 
     @Override
     public void commit() throws IOException {
-        commit(deadline, store::writeIf);
-    }
-
-    void commit(Deadline limit, Writer writer) throws IOException {
         checkOpen();
         if (inBody) {
             throw new IllegalStateException("the body of transact must not call commit(); return from it to commit");
@@ -161,8 +140,8 @@ final class BufferedTransaction implements StoreTransaction {
         try (BufferedTransaction ending = this) {
             ending.checkActive();
             openCursors.forEach(TransactionCursor::recordSeen);
-            WriteBatchInternal.operations(writes.batch()).commitBy(limit);
-            writer.writeIf(new ReadSet(snapshot, reads.merged()), writes.batch());
+            WriteBatchInternal.operations(writes.batch()).commitBy(deadline);
+            store.writeIf(new ReadSet(snapshot, reads.merged()), writes.batch());
         } catch (ConflictException e) {
             TransactionCounters.countConflict(store);
             throw e;
@@ -175,7 +154,7 @@ final class BufferedTransaction implements StoreTransaction {
             return;
         }
         checkOpen();
-        try (Snapshot _ = ownsSnapshot ? snapshot : null) {
+        try (snapshot) {
             closeCursors();
         } finally {
             ended = true;
@@ -226,46 +205,6 @@ final class BufferedTransaction implements StoreTransaction {
                 TransactionCounters.countConflict(store);
                 throw new ConflictException(read.range());
             }
-        }
-    }
-
-    /** Returns the last write if the transaction has only read and written one key, with small values. */
-    @Nullable
-    Write onlyUpdate() {
-        Write write = writes.ofOnlyKey();
-        List<ReadSet.Read> read = reads.merged();
-        boolean only = write != null
-                && read.size() == 1
-                && read.getFirst().range().equals(KeyRange.only(write.key))
-                && !readsUnchecked
-                && openCursors.isEmpty();
-        return only && WriteBatchInternal.operations(writes.batch()).byteSize() <= MAX_COMBINED_BYTES ? write : null;
-    }
-
-    /** Returns {@code null} if the transaction must commit alone. A decorator expects each commit in its own thread. */
-    CombinedCommit.@Nullable Kind kind(Duration timeout) {
-        Write write = store instanceof ForwardingStore ? null : onlyUpdate();
-        return write == null ? null : new CombinedCommit.Kind(store, KeyRange.only(write.key), timeout);
-    }
-
-    /** Begins a transaction of the calling thread on this one's snapshot, as if it had already updated a key. */
-    BufferedTransaction continuedFrom(Write update, Deadline limit) throws IOException {
-        BufferedTransaction next = new BufferedTransaction(store, source, limit, snapshot);
-        next.reads.addKey(update.key, true);
-        next.repeat(update);
-        return next;
-    }
-
-    /** Makes the same write as another transaction on this snapshot. */
-    void repeat(Write write) throws IOException {
-        if (write.value == null) {
-            delete(write.key);
-        } else if (write.keepsTtl) {
-            putKeepingTtl(write.key, write.value);
-        } else if (write.timeToLive != null) {
-            put(write.key, write.value, write.timeToLive);
-        } else {
-            put(write.key, write.value);
         }
     }
 

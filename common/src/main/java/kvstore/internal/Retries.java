@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.ConflictException;
 import kvstore.KeyRange;
-import kvstore.KeyValueStore;
 import kvstore.StoreTransaction;
 import kvstore.TransactionTimeoutException;
 import kvstore.codec.Deadline;
@@ -30,9 +29,6 @@ public final class Retries {
     private boolean retrying;
     private @Nullable BufferedTransaction transaction;
     private RetryQueue.@Nullable Turn turn;
-
-    /** Set if the current attempt is a follower in a combined commit. */
-    private CombinedCommit.@Nullable Invitation invitation;
 
     /** One attempt of an operation that can conflict. */
     @FunctionalInterface
@@ -79,30 +75,18 @@ public final class Retries {
         }
     }
 
-    /** Runs one attempt of {@link KeyValueStore#transact}. */
-    public <T extends @Nullable Object> T transact(KeyValueStore store, StoreTransaction.Body<T> body)
-            throws IOException {
-        if (retrying) {
-            TransactionCounters.countRetry(store);
-        }
-        if (invitation != null) {
-            return invitation.follow(body, deadline);
-        }
-        try (StoreTransaction begun = store.beginTransaction(remaining)) {
-            T result = runBody(body, begun);
-            CombinedCommit.Kind kind =
-                    turn == null || transaction == null ? null : transaction.kind(deadline.timeout());
-            if (kind != null && turn != null && transaction != null) {
-                new CombinedCommit(transaction, deadline).lead(turn, kind, attemptNanos());
-            } else {
-                begun.commit();
-            }
-            return result;
-        }
+    /** Returns whether an earlier attempt has conflicted. */
+    public boolean isRetrying() {
+        return retrying;
     }
 
-    /** Unwraps a conflict or timeout that a typed map or a stream has thrown. */
-    private <T extends @Nullable Object> T runBody(StoreTransaction.Body<T> body, StoreTransaction begun)
+    /** Returns the timeout of the current attempt. */
+    public Duration remaining() {
+        return remaining;
+    }
+
+    /** Runs the body of {@code transact}. Unwraps a conflict or timeout that a typed map or a stream has thrown. */
+    public <T extends @Nullable Object> T runBody(StoreTransaction.Body<T> body, StoreTransaction begun)
             throws IOException {
         try {
             if (!(begun instanceof BufferedTransaction buffered)) {
@@ -128,18 +112,12 @@ public final class Retries {
     private void awaitRetry(ConflictException conflict) throws InterruptedIOException {
         KeyRange changed = conflict.range().orElse(null);
         RetryQueue.Key key = transaction == null || changed == null ? null : transaction.queueFor(changed);
-        CombinedCommit.Kind kind = transaction == null ? null : transaction.kind(deadline.timeout());
         transaction = null; // its writes need not stay in memory during the wait
-        if (invitation != null && turn != null) { // a follower has left the queue, and joins it again
-            key = turn.key;
-            kind = invitation.wasAccepted() ? turn.kind : null;
-            endTurn();
-        }
         try {
             if (key != null && (turn == null || !turn.key.equals(key))) {
                 endTurn();
-                turn = RetryQueue.join(key, kind);
-                invitation = turn.await(deadline, attemptNanos());
+                turn = RetryQueue.join(key);
+                turn.await(deadline);
                 return;
             }
             if (key != null && turn != null) {
@@ -158,16 +136,13 @@ public final class Retries {
     /** Starts at the duration of an attempt: microseconds in an embedded store, and milliseconds in a cluster. */
     private void backOff() throws InterruptedException {
         long remainingNanos = deadline.remainingNanos();
-        backoffNanos = Math.clamp(backoffNanos == 0 ? attemptNanos() : 2 * backoffNanos, 1, MAX_BACKOFF_NANOS);
+        long attemptNanos = TimeUnit.NANOSECONDS.convert(remaining) - remainingNanos;
+        backoffNanos = Math.clamp(backoffNanos == 0 ? attemptNanos : 2 * backoffNanos, 1, MAX_BACKOFF_NANOS);
         long nanos = ThreadLocalRandom.current().nextLong(MIN_BACKOFF_NANOS + backoffNanos);
         LockSupport.parkNanos(Math.min(nanos, remainingNanos));
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-    }
-
-    private long attemptNanos() {
-        return TimeUnit.NANOSECONDS.convert(remaining) - deadline.remainingNanos();
     }
 
     private void endTurn() {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
-import kvstore.codec.Deadline;
 import kvstore.codec.ExpiringValue;
 
 /** Starts transactions, for implementations of {@link KeyValueStore}. */
@@ -32,7 +31,7 @@ public final class Transactions {
     public static StoreTransaction begin(KeyValueStore store, SnapshotSource source, Duration timeout)
             throws IOException {
         checkTimeout(timeout);
-        return new BufferedTransaction(store, source, Deadline.after(timeout), null);
+        return new BufferedTransaction(store, source, timeout);
     }
 
     /**

@@ -108,14 +108,6 @@ final class WriteBuffer {
         return write == null && deletedRanges.contains(key) ? Write.DELETED : write;
     }
 
-    /** Returns the last write if all writes are of one key, and otherwise {@code null}. */
-    @Nullable
-    Write ofOnlyKey() {
-        return newest.size() == 1 && !WriteBatchInternal.hasRanges(batch)
-                ? newest.firstEntry().getValue()
-                : null;
-    }
-
     /** Returns whether a key of the range is put or deleted. */
     boolean changes(KeyRange range) {
         return next(range, false, null, sequence()) != null || deletedRanges.overlaps(range);

@@ -7,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,7 +16,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
@@ -75,80 +72,6 @@ class ContentionTest {
 
         assertThat(map).containsEntry("hot", (long) increments);
         assertThat(attempts).hasValueLessThanOrEqualTo(2 * increments);
-    }
-
-    @Test
-    void queuedIncrementsShareCommitsAndEachSeesItsOwnValue() throws Exception {
-        map.put("hot", 0L, Duration.ofHours(1));
-
-        List<Long> results = afterAllHaveRead(300, this::incrementIn);
-
-        assertThat(results).doesNotHaveDuplicates().hasSize(300).allMatch(value -> value >= 1 && value <= 300);
-        assertThat(map).containsEntry("hot", 300L);
-        assertThat(map.timeToLive("hot")).isPresent();
-        assertThat(store.stats().value("batches").orElseThrow()).isLessThan(150);
-    }
-
-    @Test
-    void aBodyThatThrowsOrUsesAnotherKeyDoesNotHarmASharedCommit() throws Exception {
-        List<Long> results = afterAllHaveRead(300, transaction -> {
-            long value = incrementIn(transaction);
-            if (value > 250) {
-                throw new IllegalStateException("sold out");
-            } else if (value % 50 == 0) {
-                map.in(transaction).merge("fifties", 1L, Long::sum);
-            }
-            return value;
-        });
-
-        assertThat(results).doesNotHaveDuplicates().hasSize(250);
-        assertThat(map).containsEntry("hot", 250L).containsEntry("fifties", 5L);
-    }
-
-    @Test
-    void aSharedCommitThatConflictsLosesNoUpdate() throws Exception {
-        AtomicBoolean interfered = new AtomicBoolean();
-
-        List<Long> results = afterAllHaveRead(300, transaction -> {
-            long value = incrementIn(transaction);
-            if (value == 20 && !interfered.getAndSet(true)) {
-                try (StoreTransaction unqueued = store.beginTransaction()) {
-                    map.in(unqueued).merge("hot", 1_000L, Long::sum);
-                    unqueued.commit();
-                }
-            }
-            return value;
-        });
-
-        assertThat(results).doesNotHaveDuplicates().hasSize(300);
-        assertThat(map).containsEntry("hot", 1_300L);
-    }
-
-    private long incrementIn(StoreTransaction transaction) {
-        return Objects.requireNonNull(map.in(transaction).merge("hot", 1L, Long::sum));
-    }
-
-    /** Returns the results of simultaneous transactions, without those whose bodies threw. */
-    private List<Long> afterAllHaveRead(int count, StoreTransaction.Body<Long> body) throws Exception {
-        Phaser allHaveRead = new Phaser(count);
-        Callable<Long> call = () -> store.transact(transaction -> {
-            Long result = body.run(transaction);
-            if (attempts.incrementAndGet() <= count) {
-                allHaveRead.arriveAndAwaitAdvance();
-            }
-            return result;
-        });
-        List<Long> results = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var each : threads.invokeAll(Collections.nCopies(count, call))) {
-                if (each.state() == Future.State.FAILED) {
-                    assertThat(each.exceptionNow()).hasMessage("sold out");
-                } else {
-                    results.add(each.get());
-                }
-            }
-        }
-        return results;
     }
 
     @Test
