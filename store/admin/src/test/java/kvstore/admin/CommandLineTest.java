@@ -18,7 +18,7 @@ class CommandLineTest {
 
     @BeforeEach
     void prepare() {
-        run = new Run(Path.of("unused"));
+        run = new Run(temporary.resolve("data"));
     }
 
     @Test
