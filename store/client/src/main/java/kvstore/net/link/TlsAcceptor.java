@@ -31,7 +31,11 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
         this.protocols = protocols;
     }
 
-    /** @param protocols the ALPN protocols, such as {@code h2} */
+    /**
+     * Adds TLS to an accepted connection.
+     *
+     * @param protocols the ALPN protocols, such as {@code h2}
+     */
     public static void addTo(Channel accepted, Encryption encryption, String... protocols) {
         if (encryption.isOn()) {
             accepted.pipeline().addFirst(new TlsAcceptor(encryption, protocols));
