@@ -12,8 +12,9 @@ import kvstore.StorageEngine;
 final class EngineLoader extends ClassLoader {
     private static final String OURS = "kvstore.";
 
-    /** Classes shared with an engine: the API including its explain types, the disk interface, and the batch codec. */
-    private static final String SHARED_WITH_ENGINES = "kvstore\\.(([A-Z]|io\\.|codec\\.|explain\\.|watch\\.|lab\\.).*)";
+    /** Classes shared with an engine: the API with its internals, the disk interface, and the batch codec. */
+    private static final String SHARED_WITH_ENGINES =
+            "kvstore\\.(([A-Z]|internal\\.|io\\.|codec\\.|explain\\.|watch\\.|lab\\.).*)";
 
     /** Classes shared with the Raft simulator: everything except the node and the code that runs it. */
     private static final String SHARED_WITH_RAFT = "kvstore\\.(?!raft\\.).*|kvstore\\.raft\\.trace\\..*";

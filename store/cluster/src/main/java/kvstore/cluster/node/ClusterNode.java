@@ -341,6 +341,15 @@ public final class ClusterNode implements Closeable {
     }
 
     /**
+     * Sets this node's failure domain, such as a data centre or a rack. The replicas of a shard are placed in different
+     * zones if there are enough zones. Prefer {@link NodeOptions#withZone}, with which the other nodes never see this
+     * one without its zone.
+     */
+    public void setZone(String zone) {
+        status.isInZone(zone);
+    }
+
+    /**
      * Enables fault injection through {@link NodeClient#cutOff}.
      *
      * @param cutOff the IDs of the nodes from which this one is initially partitioned
