@@ -95,9 +95,18 @@ public final class ClusterNode implements Closeable {
         this.leadership = new LeadershipTransfer(groups);
         leadership.warmUp();
         this.balancer = new Balancer(groups, shared.forwarder(), new ZoneFile(directory, disk));
-        ClusterSettings settings = new ClusterSettings(first);
+        ClusterSettings settings = new ClusterSettings(first, directory, disk);
         this.status = new StatusReport(
-                directory, disk, identity, groups, leadership, balancer, experiments, shared.room(), clones.start());
+                directory,
+                disk,
+                identity,
+                groups,
+                leadership,
+                balancer,
+                experiments,
+                shared.room(),
+                clones.start(),
+                settings);
         status.isInZone(options.zone());
         Departure departure = new Departure(identity.self(), directory, disk, groups, clones);
         this.stops = new StopPolicy(identity.self(), groups, status, clones, departure, ended::completeExceptionally);
@@ -132,6 +141,7 @@ public final class ClusterNode implements Closeable {
                 "cannot mark the directory as incompatible with older releases",
                 () -> format.raiseFor(first.member().settings()));
         first.repeat("cannot check the cluster version", versions::check);
+        first.repeat("cannot replicate this node's hold of the cluster version", settings::adoptStoredHold);
         housekeeping.repeat("cannot finish the committed restore", new RestoreCompletion(groups)::check);
         housekeeping.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
     }

@@ -1,6 +1,7 @@
 package kvstore.cluster.node;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -11,8 +12,10 @@ import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.ChangeSettingRequest;
+import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GetSettingsRequest;
 import kvstore.cluster.v1.SettingsReply;
+import kvstore.io.Disk;
 import kvstore.net.v1.Write;
 
 /**
@@ -31,9 +34,38 @@ final class ClusterSettings {
     private final HostedGroup first;
     private final GroupMember member;
 
-    ClusterSettings(HostedGroup first) {
+    /** The hold as 0.7.0 stored it on each node, until {@link #adoptStoredHold} has replicated it. */
+    private final SettingFile holdFile;
+
+    private volatile boolean hasHoldFile;
+
+    ClusterSettings(HostedGroup first, Path directory, Disk disk) throws IOException {
         this.first = first;
         this.member = first.member();
+        this.holdFile = new SettingFile(directory, "FORMAT_HOLD", disk);
+        this.hasHoldFile = holdFile.readAndRepair().isPresent();
+    }
+
+    FormatStatus formatStatus() {
+        boolean stored = hasHoldFile; // read first, because it is cleared after the setting is written
+        FormatStatus status = ClusterVersion.status(member.settings());
+        return stored ? status.toBuilder().setHeld(true).build() : status;
+    }
+
+    /** Moves a hold that 0.7.0 has stored into the log. */
+    void adoptStoredHold() throws IOException {
+        if (!hasHoldFile || !ClusterVersion.isRecorded(member.settings())) {
+            return;
+        }
+        if (member.settings().containsKey(ClusterVersion.HOLD)) {
+            holdFile.remove();
+            hasHoldFile = false;
+        } else {
+            var _ = change(ChangeSettingRequest.newBuilder()
+                    .setName(ClusterVersion.HOLD)
+                    .setValue(ClusterVersion.HELD)
+                    .build());
+        }
     }
 
     SettingsReply get(GetSettingsRequest request) throws IOException {

@@ -44,6 +44,7 @@ final class StatusReport implements Supplier<NodeStatus> {
 
     private final NodeIdentity identity;
     private final HostedGroups groups;
+    private final ClusterSettings settings;
     private final LeadershipTransfer leadership;
     private final Balancer balancer;
     private final FaultInjection experiments;
@@ -68,8 +69,10 @@ final class StatusReport implements Supplier<NodeStatus> {
             Balancer balancer,
             FaultInjection experiments,
             DiskFullState room,
-            long start)
+            long start,
+            ClusterSettings settings)
             throws IOException {
+        this.settings = settings;
         this.room = room;
 
         this.lastBackup = new LastBackup(directory, disk);
@@ -159,7 +162,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setRedisAddress(redisAddress)
                 .setEtcdUrl(etcdUrl)
                 .setLogVersion(ClusterVersion.NEWEST)
-                .setFormat(ClusterVersion.status(groups.first().member().settings()))
+                .setFormat(settings.formatStatus())
                 .setZone(zone)
                 .setRests(joining || leadership.rests() || room.isFull())
                 .setLastBackupSeconds(lastBackup.seconds())

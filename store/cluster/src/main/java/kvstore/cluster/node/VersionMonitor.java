@@ -146,11 +146,16 @@ final class VersionMonitor {
     }
 
     private void raise(Collection<NodeStatus> peers) throws IOException {
-        List<Integer> reported = new ArrayList<>(List.of(ClusterVersion.NEWEST));
-        peers.forEach(status -> reported.add(status.getLogVersion()));
+        List<Integer> reported = new ArrayList<>(List.of(offered(ClusterVersion.NEWEST, settings.formatStatus())));
+        peers.forEach(status -> reported.add(offered(status.getLogVersion(), status.getFormat())));
         Optional<Write> raise = ClusterVersion.raise(member.settings(), reported);
         if (raise.isPresent()) {
             var _ = settings.write(raise.get());
         }
+    }
+
+    /** A member's hold counts before it is in the log, because 0.7.0 stored it in the node's directory. */
+    private static int offered(int logVersion, FormatStatus format) {
+        return format.getHeld() ? Math.min(logVersion, ClusterVersion.OLDEST) : logVersion;
     }
 }

@@ -12,6 +12,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +132,17 @@ class ClusterVersionIT {
         cluster.start("n3");
 
         Eventually.isTrue(() -> ClusterVersion.isRecorded(settings()));
+    }
+
+    @Test
+    void holdOfOneNodeBecomesASettingOfTheCluster() throws Exception {
+        Path file = Files.createFile(cluster.directoryOf("n3").resolve("FORMAT_HOLD"));
+
+        cluster.startAll();
+
+        Eventually.isTrue(() -> !Files.exists(file));
+        assertThat(settings()).containsKey(ClusterVersion.HOLD);
+        assertThat(ClusterVersion.of(settings())).isEqualTo(ClusterVersion.OLDEST);
     }
 
     @Test
