@@ -52,6 +52,7 @@ final class ResidentProcess implements Closeable {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        "--enable-native-access=ALL-UNNAMED", // as in ./kv; the LZ4 in Java writes other sizes
                         options,
                         "-Dkv.locale=C.UTF-8",
                         "-Dkvstore.home=" + root,
