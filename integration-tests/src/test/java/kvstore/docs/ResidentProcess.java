@@ -57,7 +57,7 @@ final class ResidentProcess implements Closeable {
                         "-Dkv.locale=C.UTF-8",
                         "-Dkvstore.home=" + root,
                         "-cp",
-                        root.resolve("cli/target/run/kv.jar")
+                        root.resolve("cli/target/kv.jar")
                                 + File.pathSeparator
                                 + root.resolve("integration-tests/target/test-classes"),
                         ResidentKv.class.getName())
