@@ -134,6 +134,11 @@ public final class StoppableStore extends TransparentStore {
             }
 
             @Override
+            public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+                return snapshot.getAll(keys);
+            }
+
+            @Override
             public @Nullable Entry find(byte[] key) throws IOException {
                 return snapshot.find(key);
             }

@@ -2,6 +2,7 @@ package kvstore.cli.store;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
@@ -27,6 +28,11 @@ final class StoppableTransaction implements StoreTransaction {
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
         return unlessStopped().get(key);
+    }
+
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        return unlessStopped().getAll(keys);
     }
 
     @Override

@@ -18,6 +18,7 @@ import kvstore.explain.Trace;
 import kvstore.lsm.TableHandle;
 import kvstore.lsm.TableSet;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.KeyBatch;
 import kvstore.sorted.RangeMask;
 import kvstore.sorted.RangeTombstones;
 import kvstore.sorted.RangeTombstones.Fragment;
@@ -162,6 +163,16 @@ final class LevelSet implements TableSet {
             }
         }
         return null;
+    }
+
+    @Override
+    public void getAll(KeyBatch batch) throws IOException {
+        for (TableHandle handle : levelZero) {
+            batch.search(handle.table().lookups());
+        }
+        for (SortedLevel level : deeper) {
+            batch.search(level.lookups());
+        }
     }
 
     @Override

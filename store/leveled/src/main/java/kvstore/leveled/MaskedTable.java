@@ -8,6 +8,7 @@ import kvstore.explain.Outcome;
 import kvstore.explain.Place;
 import kvstore.explain.Trace;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.KeyBatch;
 import kvstore.sorted.RangeMask;
 import kvstore.sorted.SortedTable;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,12 @@ record MaskedTable(SortedTable table, RangeMask mask) implements SortedTable {
             trace.note(Action.RANGE).as(Outcome.SKIPPED, "a newer range tombstone covers the key");
         }
         return null;
+    }
+
+    @Override
+    public KeyBatch.Source lookups() {
+        KeyBatch.Source unmasked = table.lookups();
+        return key -> mask.hides(key) ? null : unmasked.get(key);
     }
 
     @Override

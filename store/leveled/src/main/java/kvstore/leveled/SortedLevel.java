@@ -11,6 +11,7 @@ import kvstore.explain.Place;
 import kvstore.explain.Trace;
 import kvstore.lsm.TableHandle;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.KeyBatch;
 import kvstore.sorted.SortedTable;
 import kvstore.sorted.TableSteps;
 import kvstore.sorted.TracedCursor;
@@ -54,6 +55,27 @@ final class SortedLevel {
                                 ? "the key is after the last key of all tables, "
                                         + TableSteps.shown(largestKeys[table - 1])
                                 : "the only table that can have the key: " + tables[table].name());
+    }
+
+    /** See {@link SortedTable#lookups}. */
+    KeyBatch.Source lookups() {
+        return new KeyBatch.Source() {
+            private int current = -1;
+            private KeyBatch.Source inCurrent = _ -> null;
+
+            @Override
+            public byte @Nullable [] get(byte[] key) throws IOException {
+                int table = firstEndingAtOrAfter(key);
+                if (table == tables.length) {
+                    return null;
+                }
+                if (table != current) {
+                    current = table;
+                    inCurrent = tables[table].lookups();
+                }
+                return inCurrent.get(key);
+            }
+        };
     }
 
     /** Returns a concatenating cursor over the tables that may overlap the range. */

@@ -17,6 +17,7 @@ import kvstore.io.Closing;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.KeyBatch;
 import kvstore.sorted.SortedTable;
 import org.jspecify.annotations.Nullable;
 
@@ -167,6 +168,16 @@ public final class BlockTable implements SortedTable {
 
     @Override
     public byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException {
+        return get(key, null, trace);
+    }
+
+    @Override
+    public KeyBatch.Source lookups() {
+        SharedReads shared = new SharedReads();
+        return key -> get(key, shared, null);
+    }
+
+    private byte @Nullable [] get(byte[] key, @Nullable SharedReads shared, @Nullable Trace trace) throws IOException {
         if (trace != null) {
             trace.at(Place.Kind.TABLE, name());
         }
@@ -177,23 +188,24 @@ public final class BlockTable implements SortedTable {
         TableRoot root = partitions.root();
         Group group = root.groupOf(key);
         boolean filtered = group.pages() > 0;
-        if (filtered && !mayContain(root, group, key)) {
+        if (filtered && !mayContain(root, group, key, shared)) {
             partitions.counters().ruledOut();
             LookupSteps.ruledOut(trace);
             return null;
         }
         LookupSteps.letThrough(trace, filtered);
-        TableBlocks blocks = partitions.get(root, root.partitionOf(key));
+        TableBlocks blocks = partitions.get(root, root.partitionOf(key), shared);
         int block = blocks.index().blockOf(key);
         LookupSteps.indexed(trace, root, blocks.partition(), block, key);
-        byte[] answer = blocks.get(block, key, trace);
+        byte[] answer = blocks.get(block, key, shared, trace);
         blocks.counters().letThrough(filtered, answer != null);
         return answer;
     }
 
-    private boolean mayContain(TableRoot root, Group group, byte[] key) throws IOException {
+    private boolean mayContain(TableRoot root, Group group, byte[] key, @Nullable SharedReads shared)
+            throws IOException {
         long hash = KeyHash.hash(key, 0, key.length);
-        return group.mayContain(partitions.page(root, group, group.pageOf(hash)), hash);
+        return group.mayContain(partitions.page(root, group, group.pageOf(hash), shared), hash);
     }
 
     @Override

@@ -82,10 +82,16 @@ final class TableBlocks {
     }
 
     /** Looks up a key in the only block that can contain it. See {@link BlockTable#get}. */
-    byte @Nullable [] get(int block, byte[] key, @Nullable Trace trace) throws IOException {
+    byte @Nullable [] get(int block, byte[] key, @Nullable SharedReads shared, @Nullable Trace trace)
+            throws IOException {
         byte[] bytes = cached(block);
         if (bytes != null) {
             return LookupSteps.searched(trace, 0, find(bytes, bytes.length - TableFormat.TRAILER_BYTES, block, key));
+        }
+        long offset = index.offset(block);
+        bytes = shared == null ? null : shared.block(offset);
+        if (shared != null && bytes != null) {
+            return find(bytes, shared.contentBytes(), block, key);
         }
         int stored = index.storedBytes(block);
         // A table that has been read this often is probably long-lived.
@@ -95,8 +101,11 @@ final class TableBlocks {
             return LookupSteps.searched(trace, stored, answer);
         }
         StoredBlock reader = StoredBlock.ofThread();
-        bytes = reader.readOnce(file, index.offset(block), stored);
+        bytes = reader.readOnce(file, offset, stored);
         counters.read(1, stored);
+        if (shared != null) {
+            shared.keep(offset, bytes, reader);
+        }
         return LookupSteps.searched(trace, stored, find(bytes, reader.contentBytes(), block, key));
     }
 

@@ -1,6 +1,7 @@
 package kvstore.table;
 
 import java.io.IOException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,19 +44,39 @@ final class TablePartitions {
     }
 
     /** Returns a page of the filter. One that was read from the file is cached if the cache admits it. */
-    byte[] page(TableRoot root, Group group, int page) throws IOException {
+    byte[] page(TableRoot root, Group group, int page, @Nullable SharedReads shared) throws IOException {
         if (root instanceof WholeIndex) {
             return root.page(file, group, page);
         }
         CacheSlots<byte[]> pages = slots(root).pages;
         byte[] bits = cache.findIndex(pages, page);
+        if (bits != null) {
+            return bits;
+        }
+        Map<Integer, byte[]> kept = shared == null ? null : shared.pagesOf(group);
+        bits = kept == null ? null : kept.get(page);
         if (bits == null) {
             bits = root.page(file, group, page);
             if (cache.admitsIndex(bits.length) && pages.compareAndSet(page, null, bits)) {
                 cache.put(pages, page, bits);
+            } else if (kept != null) {
+                kept.put(page, bits);
             }
         }
         return bits;
+    }
+
+    /** Like {@link #get(TableRoot, int)}, and shares the partition with the next keys of a multi-get. */
+    TableBlocks get(TableRoot root, int partition, @Nullable SharedReads shared) throws IOException {
+        if (shared == null) {
+            return get(root, partition);
+        }
+        TableBlocks blocks = shared.partition(partition);
+        if (blocks == null) {
+            blocks = get(root, partition);
+            shared.keep(partition, blocks);
+        }
+        return blocks;
     }
 
     /** Returns a partition. One that was read from the file is cached if the cache admits it. */

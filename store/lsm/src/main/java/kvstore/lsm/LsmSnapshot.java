@@ -1,6 +1,9 @@
 package kvstore.lsm;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import kvstore.Cursor;
 import kvstore.Entry;
@@ -8,13 +11,15 @@ import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.explain.Trace;
+import kvstore.internal.MultiGet;
+import kvstore.sorted.KeyBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of the store at a {@link LsmReadPoint}. Its view keeps its memtables, with all their
  * versions, in memory until the snapshot is closed.
  */
-final class LsmSnapshot implements Snapshot {
+final class LsmSnapshot implements Snapshot, MultiGet {
     private final LsmReadPoint point;
     private final WritePath writes;
     private boolean closed;
@@ -48,6 +53,33 @@ final class LsmSnapshot implements Snapshot {
         retain();
         try {
             return point.view().get(key, point.sequence(), trace);
+        } finally {
+            point.view().release();
+        }
+    }
+
+    @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        List<byte @Nullable []> values = new ArrayList<>(Collections.nCopies(keys.size(), null));
+        search(new KeyBatch(keys, (index, stored) -> {
+            values.set(index, point.time().value(stored, null));
+            return true;
+        }));
+        return values;
+    }
+
+    @Override
+    public void findEach(List<byte[]> keys, Receiver receiver) throws IOException {
+        search(new KeyBatch(keys, (index, stored) -> {
+            Entry entry = point.time().entry(stored);
+            return entry == null || receiver.accept(index, entry);
+        }));
+    }
+
+    private void search(KeyBatch batch) throws IOException {
+        retain();
+        try {
+            point.view().getAll(batch, point.sequence());
         } finally {
             point.view().release();
         }

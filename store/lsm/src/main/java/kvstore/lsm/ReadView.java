@@ -11,6 +11,7 @@ import kvstore.explain.Trace;
 import kvstore.io.Closing;
 import kvstore.memtable.Memtable;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.KeyBatch;
 import kvstore.sorted.MergingCursor;
 import kvstore.sorted.RangeMask;
 import kvstore.sorted.RangeTombstones;
@@ -113,6 +114,15 @@ final class ReadView {
             answer = tables.get(key, trace);
         }
         return Tombstone.is(answer) ? null : answer;
+    }
+
+    /** Like {@link #get}, for several keys. Each memtable and table is searched for all of them before the next. */
+    void getAll(KeyBatch batch, long sequence) throws IOException {
+        batch.search(key -> active.get(key, sequence));
+        for (FrozenMemtable full : frozen) {
+            batch.search(key -> full.get(key, sequence, null));
+        }
+        tables.getAll(batch);
     }
 
     /** Returns a cursor over the entries of a range at a sequence number, including tombstones. */

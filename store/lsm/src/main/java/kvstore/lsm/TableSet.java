@@ -6,6 +6,7 @@ import java.util.List;
 import kvstore.KeyRange;
 import kvstore.explain.Trace;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.KeyBatch;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,11 @@ public interface TableSet {
      * @param trace records the lookup steps; may be {@code null}
      */
     byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException;
+
+    /** Like {@link #get}, for the unresolved keys of a multi-get. */
+    default void getAll(KeyBatch batch) throws IOException {
+        batch.search(key -> get(key, null));
+    }
 
     /**
      * Appends cursors over a range to the list. If two cursors may contain the same key, the newer one comes first.

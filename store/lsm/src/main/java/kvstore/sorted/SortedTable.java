@@ -31,6 +31,11 @@ public interface SortedTable extends Closeable {
     /** Like {@link #get(byte[])}, and records the steps in the trace, if there is one. */
     byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException;
 
+    /** Returns a source for one multi-get, whose lookups may share what they read from the file. */
+    default KeyBatch.Source lookups() {
+        return this::get;
+    }
+
     /**
      * Returns an ascending cursor over a range, including tombstones. Nothing is read until the cursor first advances.
      */

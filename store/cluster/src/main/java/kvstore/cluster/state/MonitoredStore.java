@@ -2,6 +2,7 @@ package kvstore.cluster.state;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import kvstore.CheckpointMode;
 import kvstore.Cursor;
 import kvstore.ForwardingStore;
@@ -45,6 +46,11 @@ final class MonitoredStore extends ForwardingStore {
     }
 
     @Override
+    public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        return readAll(store, keys);
+    }
+
+    @Override
     public Cursor scan(KeyRange range) throws IOException {
         return new MonitoredCursor(store.scan(range));
     }
@@ -85,6 +91,14 @@ final class MonitoredStore extends ForwardingStore {
         }
     }
 
+    private List<byte @Nullable []> readAll(Reader reader, List<byte[]> keys) throws IOException {
+        try {
+            return reader.getAll(keys);
+        } catch (IOException e) {
+            throw integrity.recordRead(e);
+        }
+    }
+
     private final class MonitoredSnapshot implements Snapshot {
         private final Snapshot snapshot;
 
@@ -95,6 +109,11 @@ final class MonitoredStore extends ForwardingStore {
         @Override
         public byte @Nullable [] get(byte[] key) throws IOException {
             return read(snapshot, key);
+        }
+
+        @Override
+        public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+            return readAll(snapshot, keys);
         }
 
         @Override
