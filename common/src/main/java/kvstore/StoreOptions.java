@@ -49,6 +49,7 @@ public final class StoreOptions {
         private TableOptions tables = TableOptions.DEFAULTS;
         private CompactionStrategy compaction = CompactionStrategy.LEVELED;
         private boolean compacting = true;
+        private boolean compactingWhenIdle = true;
         private Disk disk = RealDisk.instance();
         private StoreListener listener = StoreListener.NONE;
         private @Nullable StoreResources resources;
@@ -132,6 +133,14 @@ public final class StoreOptions {
         return with(draft -> draft.compacting = false);
     }
 
+    /**
+     * Disables the flush and the compactions that start after a second without writes. For measurements whose counts
+     * must not depend on the speed of the machine. Only the engine {@code leveled} uses it.
+     */
+    public StoreOptions withoutIdleCompaction() {
+        return with(draft -> draft.compactingWhenIdle = false);
+    }
+
     /** The file system abstraction. Defaults to the real disk; tests use a simulated one. */
     public StoreOptions withDisk(Disk disk) {
         return with(draft -> draft.disk = Objects.requireNonNull(disk, "disk"));
@@ -203,6 +212,10 @@ public final class StoreOptions {
 
     public boolean isCompacting() {
         return values.compacting;
+    }
+
+    public boolean isCompactingWhenIdle() {
+        return values.compactingWhenIdle;
     }
 
     public Disk disk() {

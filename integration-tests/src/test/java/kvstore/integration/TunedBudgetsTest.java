@@ -46,6 +46,7 @@ class TunedBudgetsTest {
                 .withDisk(disk)
                 .withDurability(Durability.OS)
                 .withCompaction(CompactionStrategy.TIERED)
+                .withoutIdleCompaction() // a pause of a second would add a small run, and change all later merges
                 .withMemtableBytes(WriteWorkload.MEMTABLE_BYTES);
         try (KeyValueStore store = StorageEngine.named("leveled").open(DATA, options)) {
             double measured = workload.run(disk, batch -> {

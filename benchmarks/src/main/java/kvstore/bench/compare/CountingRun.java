@@ -35,7 +35,8 @@ final class CountingRun {
     }
 
     /** Runs the writing workloads of the last store. Reads are counted in the state after the fill, as they are timed. */
-    static Counts count(Contender contender, LoadSettings load, Path directory) throws IOException {
+    static Counts count(Contender timed, LoadSettings load, Path directory) throws IOException {
+        Contender contender = timed.withOptions(timed.options().withoutIdleCompaction());
         List<Workload> workloads = load.stores().getLast();
         try (ContenderRun run = new ContenderRun(contender, load, workloads, directory, System::nanoTime)) {
             if (load.threads() == 1

@@ -6,19 +6,20 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kvstore.CorruptionException;
 import kvstore.KeyFilter;
 import kvstore.KeyRange;
+import kvstore.StoreOptions;
 import kvstore.base.BackgroundWork;
 import kvstore.compaction.Compaction;
 import kvstore.compaction.CompactionPicker;
 import kvstore.compaction.Levels;
 import kvstore.compaction.Settings;
 import kvstore.compaction.TableInfo;
+import kvstore.internal.ResourcePool;
 import kvstore.io.internal.BackgroundThreads;
 import kvstore.io.internal.EngineLog;
 import kvstore.io.internal.Uninterruptible;
@@ -56,6 +57,7 @@ final class Compactor {
     private final CompactionPicker picker;
     private final ExpiredTables expired;
     private final RangeReclaimer reclaimer;
+    private final boolean compactsWhenIdle;
     private final ReclaimPace pace = new ReclaimPace(System.nanoTime());
 
     /** Guards the non-volatile state below, and is notified when that state changes. */
@@ -83,14 +85,16 @@ final class Compactor {
 
     private volatile long lastWriteNanos = System.nanoTime();
 
-    /** @param shared an executor shared by several stores, or null */
-    Compactor(
-            LevelTables tables, CompactionPicker picker, Settings settings, @Nullable ScheduledExecutorService shared) {
+    Compactor(LevelTables tables, CompactionPicker picker, Settings settings, StoreOptions options) {
         this.tables = tables;
         this.picker = picker;
         this.expired = new ExpiredTables(picker);
         this.reclaimer = new RangeReclaimer(tables, settings, () -> stopping);
-        this.background = new BackgroundWork(new Compactions(), THREADS, shared);
+        this.compactsWhenIdle = options.isCompactingWhenIdle();
+        this.background = new BackgroundWork(
+                new Compactions(),
+                THREADS,
+                ResourcePool.of(options).map(ResourcePool::compactions).orElse(null));
     }
 
     /** A manual compaction request that a caller is waiting for. */
@@ -394,7 +398,7 @@ final class Compactor {
 
     private @Nullable Work whenIdle(Levels levels) {
         long lastWrite = lastWriteNanos;
-        if (System.nanoTime() - lastWrite < IDLE_NANOS) {
+        if (!compactsWhenIdle || System.nanoTime() - lastWrite < IDLE_NANOS) {
             return null;
         }
         if (flushedSinceWrite != lastWrite) {

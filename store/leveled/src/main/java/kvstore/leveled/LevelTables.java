@@ -106,11 +106,7 @@ final class LevelTables implements TableLayer {
         this.listener = options.listener();
         this.keyFilter = options.keyFilter();
         this.delay = new WriteDelay(picker, options.memtableBytes());
-        this.compactor = new Compactor(
-                this,
-                picker,
-                settings,
-                ResourcePool.of(options).map(ResourcePool::compactions).orElse(null));
+        this.compactor = new Compactor(this, picker, settings, options);
         this.manifest = Manifest.open(directory);
         this.files = new TableFiles(directory, options, counters);
         this.namesAtOpening = directory.list();

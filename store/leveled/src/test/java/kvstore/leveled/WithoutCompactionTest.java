@@ -12,6 +12,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 
 class WithoutCompactionTest {
@@ -35,5 +36,22 @@ class WithoutCompactionTest {
             assertThat(store.stats().value("write_pressure")).hasValue(0);
             assertThatThrownBy(() -> store.compact(KeyRange.all())).hasMessageContaining("compaction has stopped");
         }
+    }
+
+    @Test
+    void pauseFlushesNothingWithoutIdleCompaction() throws Exception {
+        try (KeyValueStore steady = openAndWrite(StoreOptions.inMemory().withoutIdleCompaction());
+                KeyValueStore usual = openAndWrite(StoreOptions.inMemory())) {
+            Eventually.isTrue(() -> usual.stats().value("flushes").orElseThrow() == 1);
+
+            assertThat(steady.stats().value("flushes")).hasValue(0);
+        }
+    }
+
+    private static KeyValueStore openAndWrite(StoreOptions options) throws IOException {
+        KeyValueStore store =
+                StorageEngine.named("leveled").open(Path.of("/store"), options.withMemtableBytes(16 << 10));
+        store.put("key".getBytes(UTF_8), new byte[4 << 10]);
+        return store;
     }
 }
