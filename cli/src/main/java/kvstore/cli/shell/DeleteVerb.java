@@ -7,6 +7,7 @@ import kvstore.StoreTransaction;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.store.PrefixDeletion;
+import org.jspecify.annotations.Nullable;
 
 /** {@code DELETE <key>} and {@code DELETE --prefix <prefix>}. */
 final class DeleteVerb implements Verb {
@@ -44,6 +45,13 @@ final class DeleteVerb implements Verb {
     @Override
     public ExpectedTokens expected(List<String> before) {
         return before.isEmpty() || before.equals(List.of(PREFIX)) ? ExpectedTokens.KEY : ExpectedTokens.NOTHING;
+    }
+
+    @Override
+    public @Nullable KeyOperation keyOperation(Arguments arguments) {
+        return arguments.text().startsWith(PREFIX)
+                ? null
+                : new KeyOperation(KeyOperation.Kind.DELETE, arguments.onlyKey(this), null);
     }
 
     @Override

@@ -29,18 +29,27 @@ final class GetVerb implements Verb {
     }
 
     @Override
+    public KeyOperation keyOperation(Arguments arguments) {
+        return new KeyOperation(KeyOperation.Kind.GET, arguments.onlyKey(this), null);
+    }
+
+    @Override
     public Then run(Arguments arguments, Session session) throws IOException {
         byte[] key = arguments.onlyKey(this);
         @Nullable Trace trace = session.trace();
         byte[] value = session.reader().get(key, trace);
+        show(value, session);
+        if (trace != null) {
+            session.explain(ExplainedOperation.got(key, value, trace));
+        }
+        return Then.CONTINUE;
+    }
+
+    static void show(byte @Nullable [] value, Session session) throws IOException {
         if (value == null) {
             session.answers().say(session.answers().style().error("key not found"));
         } else {
             session.answers().value(value, session.isOn(Switch.HEX));
         }
-        if (trace != null) {
-            session.explain(ExplainedOperation.got(key, value, trace));
-        }
-        return Then.CONTINUE;
     }
 }

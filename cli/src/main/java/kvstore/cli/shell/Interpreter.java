@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import kvstore.ConflictException;
 import kvstore.TransactionTimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Executes one line from any source: dispatches to its verb, times it, and records it for {@code :save} on success. */
 final class Interpreter {
@@ -52,9 +53,7 @@ final class Interpreter {
         }
         String name = new String(line, start, end - start, StandardCharsets.UTF_8);
         Verb verb = Verbs.named(name);
-        byte[] rest = Arrays.copyOfRange(line, Whitespace.skip(line, end), line.length);
-        Arguments arguments = new Arguments(rest, session.isOn(Switch.HEX));
-        RedisSetOptions.reject(name, arguments);
+        Arguments arguments = arguments(name, line, end, session);
         long started = System.nanoTime();
         Verb.Then then = verb.run(arguments, session);
         if (verb.isSaved()) {
@@ -64,6 +63,29 @@ final class Interpreter {
             session.answers().remark(List.of(session.answers().style().time(System.nanoTime() - started)));
         }
         return then;
+    }
+
+    /** Returns the operation of a line, without running it, if the line could be part of a {@link LineBatch}. */
+    static @Nullable KeyOperation keyOperation(byte[] line, Session session) {
+        if (session.transaction().isBegun() || session.isOn(Switch.TIMER) || session.isOn(Switch.EXPLAIN)) {
+            return null;
+        }
+        int start = Whitespace.skip(line, 0);
+        int end = Whitespace.endOfWord(line, start);
+        String name = new String(line, start, end - start, StandardCharsets.UTF_8);
+        try {
+            Verb verb = Verbs.find(name).orElse(null);
+            return verb == null ? null : verb.keyOperation(arguments(name, line, end, session));
+        } catch (IllegalArgumentException _) {
+            return null; // reported when the line runs
+        }
+    }
+
+    private static Arguments arguments(String verb, byte[] line, int verbEnd, Session session) {
+        byte[] rest = Arrays.copyOfRange(line, Whitespace.skip(line, verbEnd), line.length);
+        Arguments arguments = new Arguments(rest, session.isOn(Switch.HEX));
+        RedisSetOptions.reject(verb, arguments);
+        return arguments;
     }
 
     /** JLine replaces bytes that are not UTF-8 by U+FFFD, which would turn different keys into one. */

@@ -17,6 +17,11 @@ public interface LineSource extends Closeable {
     /** Returns whether the next read may block, in which case pending output must be flushed first. */
     boolean mayWait() throws IOException;
 
+    /** Returns whether input has arrived that {@link #next} has not returned. Does not block. */
+    default boolean hasUnreadInput() throws IOException {
+        return false;
+    }
+
     /** Returns the page size for scans in an interactive session. */
     default ScanPage page() {
         return ScanPage.LONG;

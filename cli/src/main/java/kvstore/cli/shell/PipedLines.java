@@ -65,8 +65,13 @@ public final class PipedLines implements LineSource {
     }
 
     @Override
-    public boolean mayWait() throws IOException {
+    public boolean mayWait() {
         return lines == null || lines.mayWait();
+    }
+
+    @Override
+    public boolean hasUnreadInput() throws IOException {
+        return lines != null && lines.hasUnreadInput();
     }
 
     @Override

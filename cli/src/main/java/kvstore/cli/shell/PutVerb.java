@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import kvstore.StoreTransaction;
 import kvstore.cli.explain.ExplainedOperation;
+import org.jspecify.annotations.Nullable;
 
 /** {@code PUT <key> <value>}. */
 final class PutVerb implements Verb {
@@ -40,6 +41,13 @@ final class PutVerb implements Verb {
                 "PUT user:1 {\"name\":\"Alice\",\"age\":30}",
                 "Put a key in quotes if it has spaces or begins with a quote: PUT \"my key\" 1. Inside, \\\" is a quote,",
                 "\\\\ a backslash, \\t a tab, \\n a line feed, and \\xNN a byte.");
+    }
+
+    @Override
+    public @Nullable KeyOperation keyOperation(Arguments arguments) {
+        return arguments.hasValue()
+                ? new KeyOperation(KeyOperation.Kind.PUT, arguments.key(), arguments.value())
+                : null;
     }
 
     @Override

@@ -12,6 +12,7 @@ import kvstore.cli.command.Engines;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
+import kvstore.cli.store.ShardedBatches;
 import kvstore.cli.store.StopRequest;
 import kvstore.cli.store.StoppableStore;
 import kvstore.cli.terminal.ByteSize;
@@ -19,6 +20,7 @@ import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Output;
 import kvstore.cli.terminal.Style;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -62,12 +64,16 @@ public final class ShellCommand implements Callable<Integer> {
                     ? LineEditor.open(environment, store.existing(), stop)
                     : new PipedLines(environment.in())) {
                 ShellOutput answers = new ShellOutput(context.out(), environment.err(), flags.style(), listener());
-                int status = new Shell(new Session(
-                                store, context.hasRangeTombstones(), context.scanIsolation(), answers, lines))
-                        .run(lines);
+                Session session =
+                        new Session(store, context.hasRangeTombstones(), context.scanIsolation(), answers, lines);
+                int status = new Shell(session, interactive ? null : remote(store)).run(lines);
                 return interactive ? 0 : status;
             }
         }
+    }
+
+    private @Nullable KeyValueStore remote(SessionStore store) throws IOException {
+        return flags.server().isPresent() && store.existing() instanceof ShardedBatches remote ? remote.atomic() : null;
     }
 
     private KeyValueStore stoppable(StopRequest stop) throws IOException {

@@ -2,6 +2,7 @@ package kvstore.cli.shell;
 
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A command of the shell. A line begins with its name or an alias, in any case. */
 interface Verb {
@@ -43,6 +44,15 @@ interface Verb {
     /** Returns whether {@code :save} records lines with this verb. */
     default boolean isSaved() {
         return true;
+    }
+
+    /**
+     * Returns what {@link #run} would do outside a transaction, if that is a single read or write of a key.
+     *
+     * @throws IllegalArgumentException if the arguments are invalid
+     */
+    default @Nullable KeyOperation keyOperation(Arguments arguments) {
+        return null;
     }
 
     /**

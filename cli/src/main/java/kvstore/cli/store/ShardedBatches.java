@@ -43,6 +43,11 @@ public final class ShardedBatches extends TransparentStore {
         return mayHaveEtcd;
     }
 
+    /** Returns the wrapped store, if its batches and snapshots are atomic for any keys. */
+    public @Nullable KeyValueStore atomic() {
+        return store instanceof KvClient ? store : null;
+    }
+
     @Override
     public void write(WriteBatch batch) throws IOException {
         writer.writeEach(batch);

@@ -23,6 +23,10 @@ public final class LineInput {
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int at;
     private int end;
+
+    /** The index of the buffer's last line feed, or -1. */
+    private int lastLineFeed = -1;
+
     private long linesRead;
 
     /** Enforces a maximum line length. */
@@ -91,12 +95,21 @@ public final class LineInput {
     private boolean fill() throws IOException {
         at = 0;
         end = Math.max(0, in.read(buffer));
+        lastLineFeed = end - 1;
+        while (lastLineFeed >= 0 && buffer[lastLineFeed] != '\n') {
+            lastLineFeed--;
+        }
         return end > 0;
     }
 
-    /** Returns whether reading the next line may block. */
-    public boolean mayWait() throws IOException {
-        return at == end && in.available() == 0;
+    /** Returns whether reading the next line may block. Input that has arrived may be only a part of a line. */
+    public boolean mayWait() {
+        return at > lastLineFeed;
+    }
+
+    /** Returns whether input has arrived after the last line that was read. */
+    public boolean hasUnreadInput() throws IOException {
+        return at < end || in.available() > 0;
     }
 
     /** The number of the line that {@link #next} returned last, counted from 1. */
