@@ -122,6 +122,9 @@ final class KeyCommands {
         ExpireOptions options = ExpireOptions.of(words.subList(3, words.size()));
         long ttlMillis = unit.any(words.get(2), command);
         return Action.onPresence(key, draft -> {
+            if (options.isEmpty() && ttlMillis > 0) {
+                return draft.touchIfPresent(key, ttlMillis) ? Answer.ONE : Answer.ZERO;
+            }
             Found entry = options.isEmpty() ? draft.get(key) : draft.getWithExpiry(key);
             if (!entry.hasValue() || !options.allow(entry.getTtlMillis(), ttlMillis)) {
                 return Answer.ZERO;

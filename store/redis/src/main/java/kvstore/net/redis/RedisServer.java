@@ -123,14 +123,15 @@ public final class RedisServer implements Closeable {
         this.host = address.getHostString();
         ServerInfo info = new ServerInfo(new KeyCount(service, workers));
         StoreService guarded = guarded(service);
+        boolean isSingleServer = !(service instanceof RetryingService);
         this.shared = new Shared(
                 guarded,
                 guarded,
-                new Interpreter(commands(info)),
+                new Interpreter(commands(info, isSingleServer)),
                 info,
                 new Leases(budget),
                 new ClientMemory(budget.limit() / 2),
-                new ContendedKeys(!(service instanceof RetryingService)),
+                new ContendedKeys(isSingleServer),
                 new FlushGate(),
                 readers,
                 Claim.UNCHECKED);
@@ -168,7 +169,7 @@ public final class RedisServer implements Closeable {
         return new RedisServer(service, Address.toListenOn(host, port), Protection.NONE, budget);
     }
 
-    private CommandTable commands(ServerInfo info) {
+    private CommandTable commands(ServerInfo info, boolean isSingleServer) {
         CommandTable table = new CommandTable();
         table.add(ConnectionCommands.all());
         table.add(StringCommands.all());
@@ -177,7 +178,7 @@ public final class RedisServer implements Closeable {
         table.add(CopyCommands.all());
         table.add(new FlushCommands(workers).all());
         table.add(new TransactionCommands(table).all());
-        table.add(new ScanCommands(workers).all());
+        table.add(new ScanCommands(workers, isSingleServer).all());
         table.add(new ServerCommands(table, info).all());
         return table;
     }

@@ -9,16 +9,18 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.net.Claim;
 import kvstore.net.StoreService;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Lease;
 import kvstore.net.redis.Command.Keys;
 import org.jspecify.annotations.Nullable;
 
-/** {@code KEYS}, {@code SCAN} and {@code DBSIZE}. Each iterates over a snapshot on a worker thread. */
+/** {@code KEYS}, {@code SCAN} and {@code DBSIZE}. Each iterates over a snapshot on a worker thread, because it may have to skip any number of deleted keys. */
 final class ScanCommands {
     private static final Set<String> FLAGS = Set.of(Command.READS, Command.ALONE);
 
@@ -26,12 +28,18 @@ final class ScanCommands {
     private static final int KEY_OVERHEAD_BYTES = 64;
 
     private static final int DEFAULT_COUNT = 10;
+    private static final int READ_AHEAD_GROWTH = 4;
 
     private final Executor workers;
     private final ScanPositions positions = new ScanPositions();
+    private final ScanReadAhead readAhead =
+            new ScanReadAhead(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
+    private final boolean readsAhead;
 
-    ScanCommands(Executor workers) {
+    /** @param readsAhead whether all scans of the store start on this server; see {@link ScanReadAhead} */
+    ScanCommands(Executor workers, boolean readsAhead) {
         this.workers = workers;
+        this.readsAhead = readsAhead;
     }
 
     List<Command> all() {
@@ -75,13 +83,15 @@ final class ScanCommands {
 
     private Action slow(Session session, Look look) {
         RedisServer.Shared shared = session.access().shared();
-        return new Action.Slow(() -> {
-            KeyMemory memory = new KeyMemory(shared);
-            CompletableFuture<Answer> answer = new CompletableFuture<>();
-            Callbacks.whenDone(answer, (done, failure) -> memory.lease.close());
-            attempt(shared.service(), look, memory, answer);
-            return answer;
-        });
+        return new Action.Slow(() -> start(shared, look));
+    }
+
+    private CompletableFuture<Answer> start(RedisServer.Shared shared, Look look) {
+        KeyMemory memory = new KeyMemory(shared);
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        Callbacks.whenDone(answer, (done, failure) -> memory.lease.close());
+        attempt(shared.service(), look, memory, answer);
+        return answer;
     }
 
     private void attempt(StoreService service, Look look, KeyMemory memory, CompletableFuture<Answer> answer) {
@@ -153,10 +163,51 @@ final class ScanCommands {
         if (!strings) {
             return Action.answer(page(0, List.of()));
         }
-        GlobPattern wanted = pattern;
-        long most = count;
-        return slow(
-                session, (snapshot, memory) -> scan(snapshot, begin(snapshot, position, wanted), wanted, most, memory));
+        RedisServer.Shared shared = session.access().shared();
+        Scan scan = new Scan(pattern, count, shared.claim());
+        return new Action.Slow(() -> page(shared, scan, position));
+    }
+
+    /** The arguments of a {@code SCAN}, and its user. */
+    private record Scan(GlobPattern pattern, long count, Claim claim) {
+        ScanReadAhead.Page pageAt(long position) {
+            return new ScanReadAhead.Page(position, pattern.prefix(), claim);
+        }
+    }
+
+    private CompletableFuture<Answer> page(RedisServer.Shared shared, Scan scan, long position) {
+        if (position == 0) {
+            readAhead.discard();
+        }
+        ScanReadAhead.Keys known = readAhead.take(scan.pageAt(position));
+        if (known != null && known.fills(scan.count)) {
+            return CompletableFuture.completedFuture(page(scan, known));
+        }
+        // Growing with the keys that were used limits the waste if scans are abandoned, or start all the time.
+        long ahead = !readsAhead || position == 0
+                ? 0
+                : READ_AHEAD_GROWTH * (Math.min(scan.count, Integer.MAX_VALUE) + (known == null ? 0 : known.used()));
+        long generation = readAhead.generation();
+        return start(
+                shared,
+                (snapshot, memory) ->
+                        scan(snapshot, begin(snapshot, position, scan.pattern), scan, ahead, generation, memory));
+    }
+
+    private Answer page(Scan scan, ScanReadAhead.Keys known) {
+        int count = (int) Math.min(scan.count, known.keys().size());
+        List<ByteString> found = new ArrayList<>(count);
+        for (ByteString key : known.keys().subList(0, count)) {
+            if (scan.pattern.matches(key)) {
+                found.add(key);
+            }
+        }
+        if (count == known.keys().size()) {
+            return page(0, found);
+        }
+        long next = positions.at(known.keys().get(count).toByteArray());
+        readAhead.put(scan.pageAt(next), known.after(count));
+        return page(next, found);
     }
 
     /**
@@ -180,9 +231,14 @@ final class ScanCommands {
                 "ERR invalid cursor: the server does not remember this scan; begin again with SCAN 0");
     }
 
-    /** Examines at most {@code count} keys, even if none matches, so that the client gets a reply soon. */
-    private Answer scan(Snapshot snapshot, ByteString from, GlobPattern pattern, long count, KeyMemory memory)
+    /**
+     * Examines at most {@code COUNT} keys, even if none matches, so that the client gets a reply soon.
+     *
+     * @param ahead how many further keys to read for the next pages
+     */
+    private Answer scan(Snapshot snapshot, ByteString from, Scan scan, long ahead, long generation, KeyMemory memory)
             throws IOException {
+        GlobPattern pattern = scan.pattern;
         List<ByteString> found = new ArrayList<>();
         ByteString prefix = pattern.prefix();
         KeyRange all = KeyRange.prefix(prefix.toByteArray());
@@ -196,8 +252,12 @@ final class ScanCommands {
         try (Cursor cursor = snapshot.scan(begun ? KeyRange.of(from.toByteArray(), all.to()) : all)) {
             for (long i = 0; cursor.next(); i++) {
                 ByteString key = ByteString.copyFrom(cursor.key());
-                if (i == count || isFull) {
-                    return page(positions.at(cursor.key()), found);
+                if (i == scan.count || isFull) {
+                    long next = positions.at(cursor.key());
+                    if (ahead > 0 && scan.count * KEY_OVERHEAD_BYTES < ScanReadAhead.MAX_BYTES / 2) {
+                        readAhead.put(scan.pageAt(next), keysFrom(cursor, ahead, generation));
+                    }
+                    return page(next, found);
                 }
                 if (pattern.matches(key)) {
                     found.add(key);
@@ -206,6 +266,25 @@ final class ScanCommands {
             }
         }
         return page(0, found);
+    }
+
+    /** Reads keys from the cursor's current one. An error ends them; it belongs to the page that needs the next key. */
+    private static ScanReadAhead.Keys keysFrom(Cursor cursor, long count, long generation) {
+        List<ByteString> keys = new ArrayList<>();
+        boolean isLast = false;
+        try {
+            for (int bytes = 0; !isLast && keys.size() < count; isLast = !cursor.next()) {
+                byte[] key = cursor.key();
+                bytes += key.length + KEY_OVERHEAD_BYTES;
+                if (bytes > ScanReadAhead.MAX_BYTES) {
+                    break;
+                }
+                keys.add(ByteString.copyFrom(key));
+            }
+        } catch (IOException _) {
+            return new ScanReadAhead.Keys(keys, false, 0, generation);
+        }
+        return new ScanReadAhead.Keys(keys, isLast, 0, generation);
     }
 
     private static Answer page(long next, List<ByteString> keys) {

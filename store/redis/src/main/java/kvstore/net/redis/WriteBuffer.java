@@ -137,7 +137,10 @@ final class WriteBuffer {
     }
 
     private void add(Change.Builder change) {
-        changes.put(change.getKey(), change.build());
+        Change replaced = changes.put(change.getKey(), change.build());
+        if (replaced != null && replaced.getKind() == Change.Kind.TOUCH) {
+            used.add(change.getKey()); // the touch would have validated that the key exists
+        }
         changeCount++;
     }
 
@@ -163,6 +166,18 @@ final class WriteBuffer {
         } else {
             add(Change.newBuilder().setKind(Change.Kind.TOUCH).setKey(key).setTtlMillis(ttlMillis));
         }
+    }
+
+    /**
+     * Like {@link #touch} if the key exists, and returns whether it does. The store refuses the touch of a missing key, so
+     * the commit needs no condition, and does not conflict with a change of the value.
+     */
+    boolean touchIfPresent(ByteString key, long ttlMillis) {
+        boolean isPresent = (!changes.containsKey(key) && read.get(key).hasValue()) || get(key).hasValue();
+        if (isPresent) {
+            touch(key, ttlMillis);
+        }
+        return isPresent;
     }
 
     /** Returns the size of the changes, as it counts toward the limit of a write. */

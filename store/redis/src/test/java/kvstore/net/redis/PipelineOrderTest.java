@@ -44,6 +44,38 @@ class PipelineOrderTest {
         assertThat(server.ask(1, "SET lock 1 NX", read)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"EXPIRE a 100", "EXPIRE a 100; SET a 2", "EXPIRE a 100; SET a 2 KEEPTTL", "EXPIRE a 100; DEL a"})
+    void expireSeesADeletionBeforeItsCommit(String pipeline) {
+        server.ask(2, "SET a 1");
+        server.beforeWrite = first -> {
+            server.beforeWrite = later -> Optional.empty();
+            server.ask(2, "DEL a");
+            return Optional.empty();
+        };
+
+        assertThat(run(pipeline)).startsWith(":0");
+        assertThat(server.ask(1, "TTL a")).startsWith(":-");
+    }
+
+    @Test
+    void expireDoesNotConflictWithANewValue() {
+        AtomicInteger commits = new AtomicInteger();
+        server.ask(2, "SET a 1");
+        server.beforeWrite = write -> {
+            if (commits.incrementAndGet() == 1) {
+                server.ask(2, "SET a 2");
+            }
+            return Optional.empty();
+        };
+
+        assertThat(run("EXPIRE a 100")).containsExactly(":1");
+
+        assertThat(commits).hasValue(2);
+        assertThat(run("GET a; TTL a")).containsExactly("$1 2", ":100");
+    }
+
     /** Another client increments all keys at once after each of the first reads. */
     @ParameterizedTest
     @ValueSource(

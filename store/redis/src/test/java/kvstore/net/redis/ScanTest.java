@@ -2,14 +2,18 @@ package kvstore.net.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import kvstore.net.Claim;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scans that resume on another server with the same data, which to a client is the same as a restart. */
 @Timeout(300)
@@ -66,6 +70,61 @@ class ScanTest {
         assertThat(client.ask("SCAN " + cursor)).contains("key:111");
         assertThat(other.ask("SCAN " + cursor))
                 .isEqualTo("-ERR invalid cursor: the server does not remember this scan; begin again with SCAN 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key:*, 1, 100", "key:*, 3, 100", "*, 10, 100", "key:1?7, 7, 10", "key:15*, 2, 10"})
+    void pagesFromKeysReadAheadEqualThoseOfANewSeek(String pattern, int count, int matches) throws IOException {
+        int found = 0;
+        String cursor = "0";
+        do {
+            String command = "SCAN " + cursor + " MATCH " + pattern + " COUNT " + count;
+            String page = client.ask(command);
+            other.ask("SCAN 0"); // discards what the other server has read ahead
+            assertThat(page).isEqualTo(other.ask(command));
+            cursor = cursorOf(page);
+            found += page.split("key:", -1).length - 1;
+        } while (!cursor.equals("0"));
+
+        assertThat(found).isEqualTo(matches);
+    }
+
+    @Test
+    void scanNeverUsesKeysThatWereReadBeforeItsStart() throws IOException {
+        String second = cursorOf(client.ask("SCAN 0"));
+        String third = cursorOf(client.ask("SCAN " + second));
+        client.ask("DEL key:125");
+        client.ask("SET key:1250 1");
+
+        assertThat(cursorOf(client.ask("SCAN 0 COUNT 20"))).isEqualTo(third);
+
+        assertThat(client.ask("SCAN " + third)).contains("key:1250").doesNotContain("key:125 ");
+    }
+
+    @Test
+    void keysReadAheadAreBoundedAndExpire() {
+        List<Runnable> timers = new ArrayList<>();
+        ScanReadAhead readAhead = new ScanReadAhead(timers::add);
+        ScanReadAhead.Keys keys = new ScanReadAhead.Keys(List.of(), true, 0, readAhead.generation());
+        IntStream.range(0, 100).forEach(position -> readAhead.put(pageAt(position), keys));
+
+        assertThat(readAhead.take(pageAt(0))).isNull();
+        assertThat(readAhead.take(pageAt(99))).isEqualTo(keys);
+
+        assertThat(timers).hasSize(1);
+        timers.getFirst().run();
+        readAhead.put(pageAt(99), keys);
+
+        assertThat(readAhead.take(pageAt(98))).isNull();
+        assertThat(readAhead.take(pageAt(99))).isNull();
+    }
+
+    private static ScanReadAhead.Page pageAt(long position) {
+        return new ScanReadAhead.Page(position, ByteString.EMPTY, Claim.UNCHECKED);
+    }
+
+    private static String cursorOf(String page) {
+        return page.split(" ", -1)[2];
     }
 
     /** Clients keep these numbers across server upgrades. */
