@@ -9,12 +9,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import kvstore.Cursor;
 import kvstore.KeyRange;
+import kvstore.Reader;
+import kvstore.Snapshot;
 import kvstore.base.HeapGauge;
+import kvstore.net.link.MemoryBudget;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeakedCursorsTest {
     private static final int KEYS = 100;
@@ -33,6 +38,36 @@ class LeakedCursorsTest {
                         .hasMessageContaining("memory budget");
                 assertThat(count(newest)).isEqualTo(KEYS);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void scansWhoseBuffersExceedTheBudgetFinishOnTheirSnapshots(boolean descending, boolean closedSnapshot)
+            throws Exception {
+        try (ServedMap served = new ServedMap();
+                KvClient client = served.connect()) {
+            fill(served, 10_000);
+            long taken = MemoryBudget.OF_PROCESS.limit() - HeapGauge.RETAINED.bytes() - (24 << 10);
+            HeapGauge.RETAINED.add(taken);
+            Snapshot snapshot = client.snapshot();
+            Reader source = closedSnapshot ? snapshot : client;
+            try (Cursor first = descending ? source.scanReverse(KeyRange.all()) : source.scan(KeyRange.all());
+                    Cursor second = source.scan(KeyRange.all())) {
+                snapshot.close();
+                fill(served, 1);
+
+                for (int i = 0; i < KEYS; i++) {
+                    assertThat(first.next() && second.next()).isTrue();
+                    assertThat(first.key()).containsExactly(descending ? KEYS - 1 - i : i);
+                    assertThat(second.key()).containsExactly(i);
+                    assertThat(first.value()).hasSize(10_000);
+                }
+                assertThat(first.next() || second.next()).isFalse();
+            } finally {
+                HeapGauge.RETAINED.add(-taken);
+            }
+            Eventually.isTrue(() -> openViews(served) == 0);
         }
     }
 

@@ -1,5 +1,6 @@
 package kvstore.net.server;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import kvstore.Snapshot;
 import kvstore.net.Caller;
@@ -37,7 +39,8 @@ public final class OpenSnapshots {
     /** The number of evicted snapshots whose error still names that cause. */
     private static final int MAX_EVICTED = 10_000;
 
-    private static final class Held {
+    private static final class Held implements Closeable {
+        private final AtomicInteger references = new AtomicInteger(1);
         private final Snapshot snapshot;
         private final String owner;
         private volatile ReaderBudget.@Nullable Reader reader;
@@ -48,6 +51,14 @@ public final class OpenSnapshots {
             this.snapshot = snapshot;
             this.owner = owner;
             this.usedNanos = usedNanos;
+        }
+
+        /** Releases one reference. */
+        @Override
+        public void close() throws IOException {
+            if (references.decrementAndGet() == 0) {
+                snapshot.close();
+            }
         }
     }
 
@@ -152,6 +163,17 @@ public final class OpenSnapshots {
         return found.snapshot;
     }
 
+    /**
+     * Keeps a snapshot open for a scan, which may outlive the snapshot's lease. Close the result once.
+     *
+     * @return {@code null} if the snapshot is closed
+     */
+    @Nullable
+    Closeable retain(long id) {
+        Held found = findOwn(id);
+        return found != null && found.references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0 ? found : null;
+    }
+
     private Held extendLease(long id) throws RefusedException {
         Held found = findOwn(id);
         if (found == null) {
@@ -194,7 +216,7 @@ public final class OpenSnapshots {
             if (reader != null) {
                 reader.close();
             }
-            found.snapshot.close();
+            found.close();
         }
     }
 

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * The memory budget for the open scans, snapshots and transactions of a server's clients. It covers the old data that
  * these <i>readers</i> retain, and an estimate of their own buffers.
  *
- * <p>Beyond the budget, readers are evicted: idle ones before active ones, those of the connection with the most idle
+ * <p>Beyond the budget, scans are <i>suspended</i>: they drop their buffers but keep their snapshots, which no client
+ * notices. Only if the rest exceeds the budget too are readers evicted: idle ones before active ones, those of the connection with the most idle
  * readers first, and among equals the least recently used. A client that leaks cursors thus loses its own, and a slow
  * scan of another client survives. The last candidate is never evicted, because one reader retains a bounded amount.
  *
@@ -37,6 +38,7 @@ public final class ReaderBudget {
     private final LongSupplier nanoTime;
     private final LimitLog log = new LimitLog(LoggerFactory.getLogger(ReaderBudget.class)::warn);
     private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
+    private final AtomicLong fixedBytes = new AtomicLong();
     private final AtomicLong bufferBytes = new AtomicLong();
     private final AtomicBoolean evicting = new AtomicBoolean();
 
@@ -62,12 +64,20 @@ public final class ReaderBudget {
         private final Runnable eviction;
         private final long increasesAtStart = retained.increases();
         private volatile long usedNanos = nanoTime.getAsLong();
+        private volatile Runnable suspension = () -> {};
+        private final long ownFixedBytes;
         private long bytes;
         private boolean closed;
 
-        private Reader(Connection connection, Runnable eviction) {
+        private Reader(Connection connection, long fixedBytes, Runnable eviction) {
+            this.ownFixedBytes = fixedBytes;
             this.connection = connection;
             this.eviction = eviction;
+        }
+
+        /** Sets a task that drops the reader's buffers without failing it, and {@linkplain #resize reports} that. */
+        void suspendWith(Runnable task) {
+            suspension = task;
         }
 
         /** Records a read. */
@@ -75,7 +85,7 @@ public final class ReaderBudget {
             usedNanos = nanoTime.getAsLong();
         }
 
-        /** Sets the estimated size of the reader's own buffers. */
+        /** Sets the estimated size of the buffers that a suspension would drop. */
         synchronized void resize(long newBytes) {
             if (!closed) {
                 bufferBytes.addAndGet(newBytes - bytes);
@@ -86,6 +96,7 @@ public final class ReaderBudget {
         /** Removes the reader from the budget. Idempotent. */
         synchronized void close() {
             resize(0);
+            fixedBytes.addAndGet(closed ? 0 : -ownFixedBytes);
             closed = true;
             readers.remove(this);
         }
@@ -94,21 +105,22 @@ public final class ReaderBudget {
     /**
      * Registers a reader. The caller then calls {@link #check}.
      *
+     * @param bytes the memory that only closing the reader can free
      * @param eviction releases the reader's data, and makes its next read fail with {@link #evicted}
      */
     Reader open(Connection connection, long bytes, Runnable eviction) {
-        Reader reader = new Reader(connection, eviction);
-        reader.resize(bytes);
+        Reader reader = new Reader(connection, bytes, eviction);
+        fixedBytes.addAndGet(bytes);
         readers.add(reader);
         return reader;
     }
 
-    /** Starts evictions if the budget is exceeded. Does not block. Call periodically, because writes retain data too. */
+    /** Starts to reclaim memory if the budget is exceeded. Does not block. Call periodically, because writes retain data too. */
     public void check() {
-        if (usedBytes() > maxBytes && evicting.compareAndSet(false, true)) {
+        if (isExceeded() && evicting.compareAndSet(false, true)) {
             workers.execute(() -> {
                 try {
-                    evict();
+                    reclaim();
                 } finally {
                     evicting.set(false);
                 }
@@ -116,14 +128,30 @@ public final class ReaderBudget {
         }
     }
 
-    private long usedBytes() {
-        return retained.bytes() + bufferBytes.get();
+    boolean isExceeded() {
+        return pinnedBytes() + bufferBytes.get() > maxBytes;
+    }
+
+    /** Returns the memory that no suspension can free. */
+    private long pinnedBytes() {
+        return retained.bytes() + fixedBytes.get();
     }
 
     /** Frees an eighth more than necessary, so that the readers are not sorted again for each new one. */
-    private void evict() {
-        List<Reader> order = evictionOrder();
-        for (int i = 0; i < order.size() - 1 && usedBytes() > maxBytes - maxBytes / 8; i++) {
+    private void reclaim() {
+        long targetBytes = maxBytes - maxBytes / 8;
+        if (pinnedBytes() > maxBytes) {
+            evict(targetBytes);
+        }
+        List<Reader> order = bufferBytes.get() == 0 ? List.of() : evictionOrder(true);
+        for (int i = 0; i < order.size() && pinnedBytes() + bufferBytes.get() > targetBytes; i++) {
+            order.get(i).suspension.run();
+        }
+    }
+
+    private void evict(long targetBytes) {
+        List<Reader> order = evictionOrder(fixedBytes.get() > maxBytes / 2);
+        for (int i = 0; i < order.size() - 1 && pinnedBytes() > targetBytes; i++) {
             Reader reader = order.get(i);
             log.warn(
                     "closing old scans and snapshots, because they retain too much memory; make the client close its"
@@ -141,12 +169,12 @@ public final class ReaderBudget {
         }
     }
 
-    private List<Reader> evictionOrder() {
+    /** @param anyReader whether to include the readers that retain no old data */
+    private List<Reader> evictionOrder(boolean anyReader) {
         long now = nanoTime.getAsLong();
-        boolean tooMany = bufferBytes.get() > maxBytes / 2;
         // A reader that is newer than all retained data retains none of it.
         List<Candidate> candidates = readers.stream()
-                .filter(reader -> tooMany || reader.increasesAtStart < retained.increases())
+                .filter(reader -> anyReader || reader.increasesAtStart < retained.increases())
                 .map(reader -> new Candidate(reader, now - reader.usedNanos))
                 .toList();
         Map<Connection, Long> idleReaders = candidates.stream()

@@ -5,7 +5,9 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.io.Closeable;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -31,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * that page. A client that half-closes the call still receives every page that it has requested.
  *
  * <p>The cursor counts against the {@link ReaderBudget}, and an unread page against the {@link StreamMemory}. A page ends
- * early if the memory budget is short, and waits if not even its first entry fits.
+ * early if the memory budget is short, and waits if not even its first entry fits. A suspended scan has no cursor, and opens
+ * a new one on the same snapshot for its next page.
  *
  * <p><b>Threads.</b> Messages arrive in the connection's loop. The cursor is used by workers, one at a time.
  */
@@ -45,6 +48,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private static final int CURSOR_BYTES = 32 << 10;
 
     private static final int MAX_READAHEAD_BYTES = 512 << 10;
+
+    /** The estimated heap usage of a call without a cursor, for each shard. */
+    private static final int CALL_BYTES = 4 << 10;
 
     /** Status OK without a page would look like an empty range. */
     private static final Status NO_REQUEST = Status.INVALID_ARGUMENT.withDescription(
@@ -71,8 +77,15 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private volatile boolean mayGoOn;
 
     // Guarded by this.
-    private @Nullable Snapshot ownView;
+    private @Nullable Snapshot view;
+    private @Nullable Closeable viewReference;
     private @Nullable Cursor cursor;
+    private KeyRange range = KeyRange.all();
+    private boolean descending;
+
+    /** The last key that a page has taken. */
+    private byte @Nullable [] lastKey;
+
     private ReaderBudget.@Nullable Reader reader;
     private boolean onlyCount;
 
@@ -128,7 +141,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         firstRequest = request;
         mayGoOn = service.mayGoOn(request.getSnapshot()); // must be read before the snapshot is opened
         Callbacks.whenDone(
-                service.view(request), (view, failure) -> workers.execute(() -> first(request, view, failure)));
+                service.view(request), (opened, failure) -> workers.execute(() -> first(request, opened, failure)));
     }
 
     /** Returns whether a later message omits or repeats each field that only the first one can set. */
@@ -168,36 +181,56 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         });
     }
 
-    private void first(ScanRequest request, @Nullable Snapshot view, @Nullable Throwable failure) {
-        if (view == null) {
+    private void first(ScanRequest request, @Nullable Snapshot opened, @Nullable Throwable failure) {
+        if (opened == null) {
             send(failed(failure == null ? new IllegalStateException("there is no view") : failure));
             return;
         }
         try {
-            open(request, view);
+            open(request, opened);
         } catch (IOException | RuntimeException | Error e) {
             send(failed(e));
             return;
         }
         sendPage(request.getPageBytes(), 0);
-        service.snapshots().budget().check();
     }
 
-    private synchronized void open(ScanRequest request, Snapshot view) throws IOException {
-        if (request.getSnapshot() == 0) {
-            ownView = view;
-        }
+    private synchronized void open(ScanRequest request, Snapshot opened) throws IOException {
+        viewReference =
+                request.getSnapshot() == 0 ? opened : service.snapshots().retain(request.getSnapshot());
         if (closed) {
             closeView();
             return;
         }
+        view = opened;
         onlyCount = request.getOnlyCount();
-        KeyRange range = Ranges.of(request.getRange());
-        cursor = request.getDescending() ? view.scanReverse(range) : view.scan(range);
+        range = Ranges.of(request.getRange());
+        descending = request.getDescending();
+        cursor = openRest(opened);
         shards = Slots.ofRange(range).isPresent()
                 ? 1
-                : Math.max(1, VersionedSnapshot.readPointsOf(view).size());
-        reader = service.snapshots().openReader(bufferBytes(), this::evict);
+                : Math.max(1, VersionedSnapshot.readPointsOf(opened).size());
+        reader = service.snapshots().openReader((long) shards * CALL_BYTES, this::evict);
+        reader.suspendWith(this::suspend);
+    }
+
+    private synchronized Cursor openRest(Snapshot snapshot) throws IOException {
+        if (descending) {
+            return snapshot.scanReverse(lastKey == null ? range : KeyRange.of(range.from(), lastKey));
+        }
+        return snapshot.scan(
+                lastKey == null ? range : KeyRange.of(Arrays.copyOf(lastKey, lastKey.length + 1), range.to()));
+    }
+
+    private synchronized void suspend() {
+        if (cursor == null || reader == null || viewReference == null) {
+            return;
+        }
+        close(cursor, null);
+        cursor = null;
+        deferredBytes = 0;
+        readBytes = 0;
+        reader.resize(0);
     }
 
     /** A scan across shards has a cursor for each, which holds at least one entry, and reads ahead of its share. */
@@ -227,6 +260,10 @@ final class ScanCall implements StreamObserver<ScanRequest> {
             reader.resize(bufferBytes());
         }
         int bytes = deferredBytes;
+        if (service.snapshots().budget().isExceeded()) {
+            suspend();
+            service.snapshots().budget().check();
+        }
         if (bytes > 0 && page.getEntriesCount() == 0 && !page.hasFailure() && !closed) {
             waiting.await(bytes, () -> workers.execute(() -> sendPage(askedBytes, bytes)));
         } else {
@@ -236,15 +273,17 @@ final class ScanCall implements StreamObserver<ScanRequest> {
 
     private synchronized ScanPage read(long fullBytes, int prepaidBytes) {
         ScanPage.Builder page = ScanPage.newBuilder().setMayGoOn(mayGoOn);
-        if (cursor == null) {
+        if (view == null) {
             return page.setEnd(true).build();
         }
         try {
+            cursor = cursor == null ? openRest(view) : cursor;
             for (int bytes = 0; bytes < fullBytes; ) {
                 if (deferredBytes == 0 && !cursor.next()) {
                     return page.setEnd(true).build();
                 }
-                ByteString key = UnsafeByteOperations.unsafeWrap(cursor.key());
+                byte[] keyBytes = cursor.key();
+                ByteString key = UnsafeByteOperations.unsafeWrap(keyBytes);
                 ByteString value = UnsafeByteOperations.unsafeWrap(cursor.value());
                 int entryBytes = key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
                 largestValueBytes = Math.max(largestValueBytes, value.size());
@@ -261,6 +300,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
                     cursor.expiry().ifPresent(expiry -> entry.setDeadlineMillis(expiry.toEpochMilli()));
                     page.addEntries(entry);
                 }
+                lastKey = keyBytes;
                 bytes += entryBytes;
                 readBytes += entryBytes;
             }
@@ -321,10 +361,13 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         if (reader != null) {
             reader.close();
         }
-        Cursor openCursor = cursor;
-        Snapshot openView = ownView;
+        close(cursor, viewReference);
         cursor = null;
-        ownView = null;
+        view = null;
+        viewReference = null;
+    }
+
+    private static void close(@Nullable Cursor openCursor, @Nullable Closeable openView) {
         try (openView;
                 openCursor) {
             return;

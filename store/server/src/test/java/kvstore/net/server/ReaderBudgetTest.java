@@ -90,6 +90,25 @@ class ReaderBudgetTest {
         assertThat(evicted).isEmpty();
     }
 
+    @Test
+    void scansDropTheirBuffersInsteadOfBeingEvicted() {
+        List<String> suspended = new ArrayList<>();
+        for (String name : List.of("a", "b", "c", "d", "e")) {
+            ReaderBudget.Reader scan = budget.open(connection(name), 1, () -> evicted.add(name));
+            scan.resize(1_000);
+            scan.suspendWith(() -> {
+                suspended.add(name);
+                scan.resize(0);
+            });
+            nowNanos += TimeUnit.SECONDS.toNanos(1);
+        }
+
+        budget.check();
+
+        assertThat(suspended).containsExactly("a", "b");
+        assertThat(evicted).isEmpty();
+    }
+
     private static ReaderBudget.Connection connection(String name) {
         return new ReaderBudget.Connection(name, name.equals("node"));
     }
