@@ -24,6 +24,9 @@ public final class Survey {
         T open(Path directory) throws IOException, InterruptedException;
     }
 
+    /** A peer, whose name includes the interface, as the table shows it. */
+    public record Peer<T extends Closeable>(String name, Side<T> side) {}
+
     /** Executes a number of operations, and throws if one fails. */
     public interface Job<T> {
         void run(T target, int count) throws IOException, InterruptedException;
@@ -71,9 +74,20 @@ public final class Survey {
     /** Measures both sides of an interface, one after the other, and prints its rows. */
     public <T extends Closeable> void compare(String name, Side<T> ours, Side<T> peer, List<Row<T>> rows)
             throws IOException, InterruptedException {
-        System.err.println(name);
+        compare(ours, List.of(new Peer<>(name, peer)), rows);
+    }
+
+    /** Measures our side once, and prints its rows beside each peer. */
+    public <T extends Closeable> void compare(Side<T> ours, List<Peer<T>> peers, List<Row<T>> rows)
+            throws IOException, InterruptedException {
+        System.err.println(peers.getFirst().name());
         double[][] own = rates(ours, rows);
-        double[][] theirs = rates(peer, rows);
+        for (Peer<T> peer : peers) {
+            print(peer.name(), rows, own, rates(peer.side(), rows));
+        }
+    }
+
+    private static void print(String name, List<? extends Row<?>> rows, double[][] own, double[][] theirs) {
         for (int row = 0; row < rows.size(); row++) {
             System.out.printf(
                     Locale.ROOT,

@@ -18,10 +18,7 @@ import kvstore.bench.process.Program;
 record MeasuredServer(String name, Program.Server server, int redisPort, String grpcAddress) implements Closeable {
     /** @param forced whether each write is fsynced before it is acknowledged, rather than once per second */
     static MeasuredServer redis(Path directory, boolean forced) throws IOException, InterruptedException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = freePort();
         Files.createDirectories(directory);
         Program.Server server = Program.of(
                         "redis-server",
@@ -39,6 +36,41 @@ record MeasuredServer(String name, Program.Server server, int redisPort, String 
                 .serve(directory.resolve("log"));
         server.awaitOutput("Ready to accept connections");
         return new MeasuredServer("redis-server", server, port, "");
+    }
+
+    /**
+     * Starts Apache Kvrocks with a worker for each processor, and LZ4. It passes each write to the operating system before
+     * the response. It has no periodic fsync, so it does a little less than {@link #ours}.
+     */
+    static MeasuredServer kvrocks(Path directory) throws IOException, InterruptedException {
+        int port = freePort();
+        Files.createDirectories(directory);
+        Program.Server server = Program.of(
+                        "kvrocks",
+                        "--port",
+                        Integer.toString(port),
+                        "--bind",
+                        "127.0.0.1",
+                        "--dir",
+                        ".",
+                        "--log-dir",
+                        "stdout",
+                        "--workers",
+                        Integer.toString(Runtime.getRuntime().availableProcessors()),
+                        "--rocksdb.compression",
+                        "lz4",
+                        "--rocksdb.write_options.sync",
+                        "no")
+                .in(directory)
+                .serve(directory.resolve("log"));
+        server.awaitOutput("Ready to accept connections");
+        return new MeasuredServer("kvrocks", server, port, "");
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
+        }
     }
 
     static MeasuredServer ours(Path directory, boolean forced) throws IOException, InterruptedException {

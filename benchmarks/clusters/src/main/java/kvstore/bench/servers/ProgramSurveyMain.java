@@ -13,6 +13,7 @@ import kvstore.bench.process.Program;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.survey.Survey;
+import kvstore.bench.survey.Survey.Peer;
 import kvstore.bench.survey.Survey.Row;
 import kvstore.bench.survey.Survey.Side;
 import kvstore.bench.workload.ClosedLoop;
@@ -31,17 +32,17 @@ public final class ProgramSurveyMain {
                     printf "{\\"key\\":\\"%s\\",\\"value\\":\\"%s\\"}\\n", $1, $2 > (to ".json")
                     printf "*3\\r\\n$3\\r\\nSET\\r\\n$16\\r\\n%s\\r\\n$100\\r\\n%s\\r\\n", $1, $2 > (to ".resp")
                 }'
-            head -c 100000 /dev/urandom > "$IN.large"
+            head -c 100000 /dev/urandom > "${IN%/*}/large"
             """;
 
-    /** The functions that rows may use. */
+    /** The functions that rows may use. A row runs $N operations, on a store of $KEYS keys. */
     private static final String PRELUDE = """
             set -eo pipefail
             unset KV_JAVA_OPTS KV_CONNECT KV_DATA
             kv() { if [ -n "$SERVER" ]; then "$KV" --connect "$SERVER" "$@"; else "$KV" --data db --durability os "$@"; fi; }
             ldb() { command ldb --db=db "$@"; }
             redis() { redis-cli -p "$PORT" "$@"; }
-            load() { redis-benchmark -p "$PORT" -q -d 100 -r "$N" -n "$N" "$@"; }
+            load() { redis-benchmark -p "$PORT" -q -d 100 -r "$KEYS" -n "$N" "$@"; }
             all_lines() { test "$(wc -l)" -ge "$N"; }
             """;
 
@@ -55,6 +56,7 @@ public final class ProgramSurveyMain {
             script("`count`", 1, "test $(kv count) = $N", "ldb dump --count_only"),
             script("`scan`", 1, "kv scan | all_lines", "ldb scan | all_lines"),
             script("`export`", 1, "kv export - | all_lines", "ldb dump | all_lines"),
+            script("`export FILE.gz`", 1, "rm -f all.gz; kv export all.gz", "ldb dump | gzip > all.gz"),
             script("shell in a pipe, PUT", 1, "kv < \"$IN.put\"", "ldb query < \"$IN.put\""),
             script("shell in a pipe, GET", 1, "kv < \"$IN.get\" | all_lines", "ldb query < \"$IN.get\" | all_lines"));
 
@@ -67,15 +69,16 @@ public final class ProgramSurveyMain {
     private static final List<Row<Shell>> REDIS = List.of(
             script("`--pipe`", 1, "redis --pipe < \"$IN.resp\""),
             script("`--scan`, per key", 1, "redis --scan --pattern 'key:*' | all_lines"),
-            script("`SET`", 1, "load -t set"),
-            script("`GET`", 1, "load -t get"),
-            script("`INCR`", 1, "load -t incr"),
-            script("`EXPIRE`", 1, "load expire key:__rand_int__ 90000"),
-            script("`EXPIRE`, pipelines of 100", 1, "load -P 100 expire key:__rand_int__ 90000"),
-            script("`MGET` of 100", 10, "load mget $(printf 'key:__rand_int__ %.0s' {1..100})"),
+            script("`SET`", 5, "load -t set"),
+            script("`GET`", 5, "load -t get"),
+            script("`INCR`", 5, "load -t incr"),
+            script("`EXPIRE`", 5, "load expire key:__rand_int__ 90000"),
+            script("`EXPIRE`, pipelines of 100", 2, "load -P 100 expire key:__rand_int__ 90000"),
+            script("`MGET` of 100", 50, "load mget $(printf 'key:__rand_int__ %.0s' {1..100})"),
             script("`MSET` of 10", 10, "load -t mset"),
-            script("`SET` of 100 KB", 100, "load -x set large:__rand_int__ < \"$IN.large\""),
-            script("`APPEND` of 100 B to one key", 50, "redis del log; load append log $(printf '%0100d' 0)"));
+            script("`SET` of 100 KB", 200, "load -x set large:__rand_int__ < \"${IN%/*}/large\""),
+            script("`APPEND` of 100 B to one key", 200, "redis del log; load append log $(printf '%0100d' 0)"),
+            script("`FLUSHDB`, per key", 1, "test $(redis flushdb) = OK"));
 
     private static final List<Row<SurveyClient>> REQUESTS = List.of(
             requests("put, 64 in flight", 10, 64, SurveyClient::put),
@@ -89,12 +92,13 @@ public final class ProgramSurveyMain {
             Path directory,
             Path inputs,
             @Nullable MeasuredServer server) implements Closeable {
-        void run(String script, int count) throws IOException, InterruptedException {
+        void run(String script, int count, int keys) throws IOException, InterruptedException {
             Program bash = Program.of("bash", "-c", PRELUDE + script).in(directory);
             bash.environment()
                     .putAll(Map.of(
                             "KV", Program.launcher(),
                             "N", Integer.toString(count),
+                            "KEYS", Integer.toString(keys),
                             "IN", inputs.resolve(Integer.toString(count)).toString(),
                             "SERVER", server == null ? "" : server.grpcAddress(),
                             "PORT", server == null ? "" : Integer.toString(server.redisPort())));
@@ -117,8 +121,8 @@ public final class ProgramSurveyMain {
         MachineInfo machine = MachineInfo.look(parent);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "inputs")) {
             Path inputs = scratch.path();
-            for (int count : survey.counts(List.of(COMMAND_LINE, CONNECTED, REDIS))) {
-                new Shell(true, inputs, inputs, null).run(INPUTS, count);
+            for (int count : survey.counts(List.of(COMMAND_LINE, CONNECTED))) {
+                new Shell(true, inputs, inputs, null).run(INPUTS, count, count);
             }
             Side<Shell> ours = in -> new Shell(true, in, inputs, MeasuredServer.ours(in.resolve("db"), false));
             Side<Shell> redis = in -> new Shell(false, in, inputs, MeasuredServer.redis(in, false));
@@ -128,13 +132,18 @@ public final class ProgramSurveyMain {
                     in -> new Shell(false, in, inputs, null),
                     COMMAND_LINE);
             survey.compare("`--connect`; `redis-cli`", ours, redis, CONNECTED);
-            survey.compare("Redis protocol; Redis", ours, redis, REDIS);
+            Side<Shell> kvrocks = in -> new Shell(false, in, inputs, MeasuredServer.kvrocks(in));
+            survey.compare(
+                    ours,
+                    List.of(new Peer<>("Redis protocol; Kvrocks", kvrocks), new Peer<>("Redis protocol; Redis", redis)),
+                    REDIS);
         }
         survey.compare("Java client; Lettuce", SurveyClient::ours, SurveyClient::lettuce, REQUESTS);
         survey.compare("jetcd, one node; etcd", SurveyClient::node, SurveyClient::etcd, REQUESTS);
         System.out.printf(
                 Locale.ROOT,
-                "%nOne run after a warm-up, beside Redis %s and etcd %s. %s%n",
+                "%nOne run after a warm-up, beside Kvrocks %s, Redis %s and etcd %s. %s%n",
+                Program.versionOf("kvrocks"),
                 Program.versionOf("redis-server"),
                 Program.versionOf("etcd"),
                 Provenance.of(machine, "benchmarks/run survey " + survey.sizes().get(0)));
@@ -145,7 +154,7 @@ public final class ProgramSurveyMain {
     }
 
     private static Row<Shell> script(String name, int divisor, String ours, String peer) {
-        return new Row<>(name, divisor, (shell, count) -> shell.run(shell.ours ? ours : peer, count));
+        return new Row<>(name, divisor, (shell, count) -> shell.run(shell.ours ? ours : peer, count, count * divisor));
     }
 
     private static Row<SurveyClient> requests(
