@@ -37,6 +37,14 @@ public final class StoreOptions {
             throw new IllegalArgumentException(
                     "the block cache size must not be negative: blockCacheBytes=" + values.blockCacheBytes);
         }
+        if (values.compactionThreads < 1) {
+            throw new IllegalArgumentException(
+                    "at least one thread is required: compactionThreads=" + values.compactionThreads);
+        }
+        if (values.subcompactionBytes < 1) {
+            throw new IllegalArgumentException(
+                    "the size must be positive: subcompactionBytes=" + values.subcompactionBytes);
+        }
     }
 
     /** The options, initialized to their defaults. */
@@ -50,6 +58,8 @@ public final class StoreOptions {
         private CompactionStrategy compaction = CompactionStrategy.LEVELED;
         private boolean compacting = true;
         private boolean compactingWhenIdle = true;
+        private int compactionThreads = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8);
+        private long subcompactionBytes = 16 << 20;
         private Disk disk = RealDisk.instance();
         private StoreListener listener = StoreListener.NONE;
         private @Nullable StoreResources resources;
@@ -123,6 +133,22 @@ public final class StoreOptions {
     /** The compaction strategy. Default {@link CompactionStrategy#LEVELED}. Only the engine {@code leveled} uses it. */
     public StoreOptions withCompaction(CompactionStrategy strategy) {
         return with(draft -> draft.compaction = Objects.requireNonNull(strategy, "compaction"));
+    }
+
+    /**
+     * The maximum number of threads that merge the key ranges of one large compaction. Default: the number of
+     * processors, but 2 to 8. Only {@link CompactionStrategy#LEVELED} uses it, and only without {@link #withResources}.
+     */
+    public StoreOptions withCompactionThreads(int threads) {
+        return with(draft -> draft.compactionThreads = threads);
+    }
+
+    /**
+     * The least input for which a compaction gets another key range that a {@linkplain #withCompactionThreads thread}
+     * can merge. Default 16 MiB. A range also has at least the size of two memtables.
+     */
+    public StoreOptions withSubcompactionBytes(long bytes) {
+        return with(draft -> draft.subcompactionBytes = bytes);
     }
 
     /**
@@ -208,6 +234,14 @@ public final class StoreOptions {
 
     public CompactionStrategy compaction() {
         return values.compaction;
+    }
+
+    public int compactionThreads() {
+        return values.compactionThreads;
+    }
+
+    public long subcompactionBytes() {
+        return values.subcompactionBytes;
     }
 
     public boolean isCompacting() {

@@ -97,6 +97,15 @@ final class Client {
         };
     }
 
+    /** Puts a value that fills a memtable under every key, in one batch. */
+    Effect putLargeValues(int id) throws IOException {
+        Value value = new Value(id, Value.NEVER);
+        WriteBatch batch = new WriteBatch();
+        keys.forEach(key -> batch.put(bytes(key), value.encode(true)));
+        store.write(batch);
+        return written(keys + "=" + value, entries -> keys.forEach(key -> entries.put(key, value)));
+    }
+
     private void flush() throws IOException {
         if (store instanceof LocalStore local && random.nextBoolean()) {
             local.flushAsync().join();

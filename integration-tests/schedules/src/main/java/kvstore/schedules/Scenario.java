@@ -46,6 +46,12 @@ enum Scenario {
             List.of(PUT_WITH_TTL, TICK, TRANSACT, COMPACT)),
     CHECKPOINTS(4, List.of(CHECKPOINT, GET), List.of(BATCH, DELETE_RANGE), List.of(PUT, FLUSH, COMPACT, SYNC)),
     CLOSING(4, List.of(CLOSE, PUT), List.of(Operation.values()), List.of(Operation.values())),
+    /** The tables are large enough for two threads to merge their key ranges. */
+    SUBCOMPACTIONS(
+            4,
+            List.of(COMPACT),
+            List.of(BATCH, DELETE, DELETE_RANGE, FLUSH),
+            List.of(SNAPSHOT, SCAN, GET, CHECKPOINT, CLOSE)),
     /** A second store competes for the memtable budget, the block cache and the background threads. */
     SHARED(4, List.of(SNAPSHOT, GET, TRANSACT), List.of(BATCH, PUT, FLUSH, COMPACT)),
     /** The calls go through the server's request handling. */

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import kvstore.CompactionStrategy;
+import kvstore.Compression;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.TableOptions;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.schedules.CallHistory.Effect;
 
@@ -27,6 +29,15 @@ record Subject(StorageEngine engine, StoreOptions options, SimulatedDisk disk, T
                 .withDurability(pick(List.of(Durability.values()), random))
                 .withCompaction(pick(List.of(CompactionStrategy.values()), random));
         return new Subject(pick(ENGINES, random), options, disk, clock);
+    }
+
+    /** Returns a subject that splits even a compaction of four uncompressed memtables. */
+    Subject withSubcompactions() {
+        StoreOptions splitting = options.withCompaction(CompactionStrategy.LEVELED)
+                .withTables(TableOptions.DEFAULTS.withCompression(Compression.NONE))
+                .withCompactionThreads(2)
+                .withSubcompactionBytes(1);
+        return new Subject(StorageEngine.named("leveled"), splitting, disk, clock);
     }
 
     static <T> T pick(List<T> choices, SplittableRandom random) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
+import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
 import kvstore.StoreResources;
@@ -50,7 +51,8 @@ final class Trial {
         this.random = random;
         this.scheduler = scheduler;
         this.wrapper = wrapper;
-        this.subject = Subject.random(random);
+        Subject any = Subject.random(random);
+        this.subject = scenario == Scenario.SUBCOMPACTIONS ? any.withSubcompactions() : any;
     }
 
     /** Runs under Fray's control. */
@@ -119,6 +121,15 @@ final class Trial {
                 tombstones.put(bytes("k1"), bytes("expired"), TickClock.instant(-1));
             }
             store.write(tombstones);
+        } else if (scenario == Scenario.SUBCOMPACTIONS) {
+            // The first two tables are merged into one for each key, and the third then overlaps all of those.
+            for (int table = 1; table <= 3; table++) {
+                int start = history.stamp();
+                history.add("BATCH", start, client.putLargeValues(start));
+                if (table == 2) {
+                    store.compact(KeyRange.all());
+                }
+            }
         } else if (scenario == Scenario.TTL || scenario == Scenario.WATCH) {
             call(client, client.pick(List.of(Operation.PUT_WITH_TTL, Operation.PUT_WITH_TTL, Operation.PUT)), history);
         } else {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.KeyRange;
 
 /**
  * A compaction plan: the input tables to merge and the level that receives the output. Immutable.
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
  * dropped. A tombstone is also dropped if it {@link #hidesNothing}.
  */
 public final class Compaction {
+    /** Each range ends with a table that is not full, so more ranges would fragment the level. */
+    private static final int MAX_RANGES = 8;
+
     private final List<TableInfo> newer;
     private final List<TableInfo> older;
     private final int outputLevel;
@@ -180,6 +184,28 @@ public final class Compaction {
 
     private static List<Long> numbers(List<TableInfo> tables) {
         return tables.stream().map(TableInfo::number).collect(Collectors.toList());
+    }
+
+    /**
+     * Divides all keys into ascending ranges that can be merged independently. The ranges begin at table boundaries of
+     * the output level or the level below, whichever has more. Their number is a power of two, so that two or four
+     * threads finish together. An output on level 0 must be a single table, so it has one range.
+     *
+     * @param minBytes the least average input of a range, which is also at least the size of two output tables
+     */
+    public List<KeyRange> split(long minBytes) {
+        List<TableInfo> borders = older.size() > grandparents.size() ? older : grandparents;
+        long bySize = inputBytes() / Math.max(minBytes, 2 * settings.tableBytes());
+        int count = Integer.highestOneBit(Math.clamp(Math.min(bySize, borders.size()), 1, MAX_RANGES));
+        List<KeyRange> ranges = new ArrayList<>();
+        byte[] from = null;
+        for (int i = 1; i <= count; i++) {
+            byte[] to =
+                    i == count ? null : borders.get(i * borders.size() / count).smallestKey();
+            ranges.add(KeyRange.of(from, to));
+            from = to;
+        }
+        return ranges;
     }
 
     /** Returns a new splitter that chooses the output table boundaries during one pass over the merged entries. */

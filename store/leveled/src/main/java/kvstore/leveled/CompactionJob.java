@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import kvstore.base.FlightRecording;
+import kvstore.clock.ReadTime;
 import kvstore.compaction.Compaction;
 import kvstore.compaction.TableInfo;
 import kvstore.directory.FileNames;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the space that they occupy.
  *
  * <p><b>Threads.</b> Jobs run one at a time on the {@link Compactor} thread. Only compactions remove tables, so the
- * inputs cannot disappear during a job. No lock is held while merging.
+ * inputs cannot disappear during a job. A large merge runs as {@link Subcompactions}. No lock is held while merging.
  *
  * @see kvstore.simple.leveled.LeveledTables the simple version, to read first
  */
@@ -79,8 +80,7 @@ final class CompactionJob {
                         compaction.inputBytes()));
         @Nullable CompactionEvent event = FlightRecording.hasBegun() ? CompactionEvent.begun() : null;
         long started = System.nanoTime();
-        List<TableHandle> outputs = write();
-        replaceInputsBy(outputs);
+        List<TableHandle> outputs = rewrite();
         long nanos = System.nanoTime() - started;
         countMerged(outputs, nanos);
         if (event != null) {
@@ -96,17 +96,43 @@ final class CompactionJob {
                         nanos));
     }
 
-    private List<TableHandle> write() throws IOException {
-        LevelCounters counters = tables.counters();
+    /**
+     * Retains the inputs until after the edit, so that their files are deleted outside the lock of {@link LevelTables}.
+     * On a file system that discards freed blocks, deleting a gigabyte would block flushes for most of a second.
+     */
+    private List<TableHandle> rewrite() throws IOException {
+        LevelSet inputs = tables.current();
+        inputs.retain();
         try {
-            return new Merge(compaction, tables.files(), tables.keyFilter(), tables.now(), percent -> {
-                        counters.progress(percent);
-                        return closing.getAsBoolean() && !isNearlyDone(percent);
-                    })
-                    .run(tables.current());
+            List<TableHandle> outputs = write(inputs);
+            replaceInputsBy(outputs);
+            return outputs;
         } finally {
-            counters.progress(0);
+            inputs.release();
         }
+    }
+
+    private List<TableHandle> write(LevelSet inputs) throws IOException {
+        MergeParallelism parallelism = tables.parallelism();
+        ReadTime now = tables.now();
+        try {
+            return new Subcompactions(
+                            parallelism.ranges(compaction),
+                            (range, givesUpAfter) -> new Merge(
+                                            compaction, tables.files(), tables.keyFilter(), now, givesUpAfter)
+                                    .run(inputs, range),
+                            tables.files(),
+                            compaction.inputBytes(),
+                            this::givesUpAt)
+                    .run(parallelism.threads(compaction, Runtime.getRuntime().maxMemory()));
+        } finally {
+            tables.counters().progress(0);
+        }
+    }
+
+    private boolean givesUpAt(int percent) {
+        tables.counters().progress(percent);
+        return closing.getAsBoolean() && !isNearlyDone(percent);
     }
 
     /**

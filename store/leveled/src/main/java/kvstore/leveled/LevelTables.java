@@ -72,6 +72,7 @@ final class LevelTables implements TableLayer {
     private final LevelCounters counters = new LevelCounters();
     private final WriteDelay delay;
     private final Compactor compactor;
+    private final MergeParallelism parallelism;
     private final long memtableBytes;
     private final boolean needsLogs;
     private final boolean compacting;
@@ -109,6 +110,7 @@ final class LevelTables implements TableLayer {
         this.compactor = new Compactor(this, picker, settings, options);
         this.manifest = Manifest.open(directory);
         this.files = new TableFiles(directory, options, counters);
+        this.parallelism = MergeParallelism.of(options, files);
         this.namesAtOpening = directory.list();
         this.current = files.open(manifest, namesAtOpening);
         current.retain();
@@ -406,6 +408,10 @@ final class LevelTables implements TableLayer {
 
     TableFiles files() {
         return files;
+    }
+
+    MergeParallelism parallelism() {
+        return parallelism;
     }
 
     StoreListener listener() {

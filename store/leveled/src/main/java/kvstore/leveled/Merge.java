@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import kvstore.CorruptionException;
 import kvstore.KeyFilter;
 import kvstore.KeyRange;
@@ -19,7 +19,7 @@ import kvstore.sorted.SortedTable;
 import kvstore.table.BlockTableWriter;
 
 /**
- * Merges the inputs of a compaction into new tables, in key order. It keeps the newest version of each key, and drops
+ * Merges a key range of the inputs of a compaction into new tables, in key order. It keeps the newest version of each key, and drops
  * obsolete tombstones, entries in deleted ranges, and keys that the key filter rejects.
  * An expired entry is treated as a tombstone. The new tables
  * are invisible to readers until they are in the manifest.
@@ -35,15 +35,16 @@ final class Merge {
     private final KeyFilter keyFilter;
     private final boolean keepsAllKeys;
     private final ReadTime now;
-    private final IntPredicate givesUpAt;
+    private final LongPredicate givesUpAfter;
     private final OutputCut cut;
     private final boolean dropsAll;
     private final List<TableHandle> outputs = new ArrayList<>();
     private List<EntryCursor> iterators = List.of();
     private long bytesSinceLook;
+    private long reportedBytes;
     private boolean expired;
 
-    /** Thrown when a compaction is cancelled because the store is closing. */
+    /** Thrown when a compaction is cancelled because the store is closing, or another of its ranges has failed. */
     static final class CancelledException extends IOException {
         CancelledException() {
             super("the compaction was aborted because the store is closing");
@@ -52,16 +53,16 @@ final class Merge {
 
     /**
      * @param now entries that have expired at this time are dropped
-     * @param givesUpAt called periodically with the percentage of input read; returns true to cancel the merge
+     * @param givesUpAfter called periodically with the input bytes read since the last call; returns true to cancel the merge
      */
     @SuppressWarnings("ReferenceEquality") // ALL is a sentinel
-    Merge(Compaction compaction, TableFiles files, KeyFilter keyFilter, ReadTime now, IntPredicate givesUpAt) {
+    Merge(Compaction compaction, TableFiles files, KeyFilter keyFilter, ReadTime now, LongPredicate givesUpAfter) {
         this.compaction = compaction;
         this.files = files;
         this.keyFilter = keyFilter;
         this.keepsAllKeys = keyFilter == KeyFilter.ALL;
         this.now = now;
-        this.givesUpAt = givesUpAt;
+        this.givesUpAfter = givesUpAfter;
         this.cut = compaction.outputCut();
         this.dropsAll = compaction.dropsTombstones();
     }
@@ -71,8 +72,8 @@ final class Merge {
      *
      * @param inputs contains the input tables, which must stay retained until this method returns
      */
-    List<TableHandle> run(LevelSet inputs) throws IOException {
-        iterators = walks(inputs);
+    List<TableHandle> run(LevelSet inputs, KeyRange range) throws IOException {
+        iterators = walks(inputs, range);
         try (MergingCursor merged = MergingCursor.ascending(iterators)) {
             boolean more = nextKept(merged);
             while (more) {
@@ -105,12 +106,12 @@ final class Merge {
         }
     }
 
-    private List<EntryCursor> walks(LevelSet inputs) {
+    private List<EntryCursor> walks(LevelSet inputs, KeyRange range) {
         List<EntryCursor> newestFirst = new ArrayList<>();
         for (List<TableInfo> run : compaction.runs()) {
             SortedTable[] tables =
                     run.stream().map(info -> inputs.forMerge(info)).toArray(SortedTable[]::new);
-            newestFirst.add(LevelIterator.ascending(tables, KeyRange.all()));
+            newestFirst.add(LevelIterator.ascending(tables, range));
         }
         return newestFirst;
     }
@@ -121,7 +122,7 @@ final class Merge {
             bytesSinceLook += merged.keyLength() + merged.valueLength();
             if (bytesSinceLook >= BYTES_A_LOOK) {
                 bytesSinceLook = 0;
-                if (givesUpAt.test(percentRead())) {
+                if (givesUpAfter.test(newlyReadBytes())) {
                     throw new CancelledException();
                 }
             }
@@ -142,12 +143,14 @@ final class Merge {
         return false;
     }
 
-    private int percentRead() {
+    private long newlyReadBytes() {
         long read = iterators.stream()
                 .map(EntryCursor::tally)
                 .mapToLong(counts -> counts.bytesRead() + counts.bytesCached())
                 .sum();
-        return (int) Math.min(99, 100 * read / Math.max(1, compaction.inputBytes()));
+        long added = read - reportedBytes;
+        reportedBytes = read;
+        return added;
     }
 
     private boolean canDrop(EntryCursor tombstone) {

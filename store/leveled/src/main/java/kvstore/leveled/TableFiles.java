@@ -8,8 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import kvstore.CorruptionException;
@@ -23,6 +25,7 @@ import kvstore.compaction.TableInfo;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.internal.ResourcePool;
+import kvstore.io.AppendFile;
 import kvstore.io.Disk;
 import kvstore.io.internal.EngineLog;
 import kvstore.io.internal.OperatingSystem;
@@ -55,7 +58,9 @@ final class TableFiles {
     private final BlockCache cache;
     private final LevelCounters counters;
     private final AtomicLong nextNumber;
-    private final List<Long> abandoned = new ArrayList<>();
+
+    /** Not guarded by this object's lock: every edit polls it, and must not wait while a table is being deleted. */
+    private final Queue<Long> abandoned = new ConcurrentLinkedQueue<>();
 
     /** The sizes of the tables that compaction has replaced, and that readers still retain, by number. */
     private final Map<Long, Long> obsolete = new ConcurrentHashMap<>();
@@ -88,6 +93,11 @@ final class TableFiles {
 
     BlockCache cache() {
         return cache;
+    }
+
+    /** Returns the heap that writing one table may need: the output buffer, and one group's index and key hashes. */
+    long writerBytes() {
+        return AppendFile.LARGE_PIECE_BYTES + groupBytes;
     }
 
     /** Caches the blocks of the tables written from now on. Recovery omits this, so that the store opens sooner. */
@@ -290,15 +300,16 @@ final class TableFiles {
     }
 
     /** Closes a table whose edit failed with an unknown outcome. The file is kept until the outcome is known. */
-    synchronized void abandon(TableHandle written, Throwable because) {
+    void abandon(TableHandle written, Throwable because) {
         written.closeAfter(because);
         abandoned.add(written.number());
     }
 
     /** Deletes the abandoned tables. Call only when the manifest is known not to contain their edits. */
-    synchronized void removeAbandoned() {
-        abandoned.forEach(this::remove);
-        abandoned.clear();
+    void removeAbandoned() {
+        for (Long number = abandoned.poll(); number != null; number = abandoned.poll()) {
+            remove(number);
+        }
     }
 
     /** Closes and deletes the output tables of a failed merge. */

@@ -49,7 +49,7 @@ class MergeTest {
             Compaction compaction = new LeveledPicker(Settings.forMemtable(1 << 20))
                     .pickWithin(levels, KeyRange.all(), Long.MAX_VALUE)
                     .orElseThrow();
-            List<Integer> percents = new ArrayList<>();
+            List<Long> reads = new ArrayList<>();
             LevelSet inputs = new LevelSet(levels, Map.of(0L, table, 1L, table), 0);
 
             assertThatThrownBy(() -> new Merge(
@@ -57,17 +57,18 @@ class MergeTest {
                                     files,
                                     KeyFilter.ALL,
                                     ReadTime.NOTHING_EXPIRES,
-                                    percent -> isSecond(percents, percent))
-                            .run(inputs))
+                                    bytes -> isSecond(reads, bytes))
+                            .run(inputs, KeyRange.all()))
                     .isInstanceOf(Merge.CancelledException.class);
-            assertThat(percents).hasSize(2).isSorted().allMatch(percent -> percent > 0 && percent < 100);
+            assertThat(reads).hasSize(2).allMatch(bytes -> bytes > 0);
+            assertThat(reads.get(0) + reads.get(1)).isLessThan(compaction.inputBytes());
             table.table().close();
         }
     }
 
-    private static boolean isSecond(List<Integer> percents, int percent) {
-        percents.add(percent);
-        return percents.size() == 2;
+    private static boolean isSecond(List<Long> reads, long bytes) {
+        reads.add(bytes);
+        return reads.size() == 2;
     }
 
     /** The merged table has a value, two tombstones and another value. The deeper tables exist only as key ranges. */
@@ -100,8 +101,9 @@ class MergeTest {
                     .orElseThrow();
             LevelSet inputs = new LevelSet(levels, Map.of(0L, table, 1L, table, 2L, table), 0);
 
-            List<TableHandle> outputs =
-                    new Merge(compaction, files, KeyFilter.ALL, ReadTime.NOTHING_EXPIRES, percent -> false).run(inputs);
+            List<TableHandle> outputs = new Merge(
+                            compaction, files, KeyFilter.ALL, ReadTime.NOTHING_EXPIRES, _ -> false)
+                    .run(inputs, KeyRange.all());
 
             List<String> entries = new ArrayList<>();
             for (TableHandle output : outputs) {

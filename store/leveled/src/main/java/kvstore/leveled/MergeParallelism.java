@@ -1,0 +1,41 @@
+package kvstore.leveled;
+
+import java.util.List;
+import kvstore.KeyRange;
+import kvstore.StoreOptions;
+import kvstore.compaction.Compaction;
+
+/**
+ * Chooses the key ranges and the number of threads for a store's {@link Subcompactions}. Above one thread, the ranges,
+ * and therefore the output tables, depend on neither the number of threads nor the heap.
+ *
+ * @param maxThreads includes the compaction thread
+ * @param minRangeBytes the least input for a range of its own
+ * @param writerBytes the heap that the writer of one output table may need
+ */
+record MergeParallelism(int maxThreads, long minRangeBytes, long writerBytes) {
+    /** The additional threads of a compaction use at most 1/n of the heap; this value is n. */
+    private static final int HEAP_SHARE = 16;
+
+    private static final long READAHEAD_BYTES = 256 << 10;
+
+    /**
+     * Stores with shared resources use one thread each. They already compact side by side, and a store whose disk hangs
+     * must not occupy more of the pool.
+     */
+    static MergeParallelism of(StoreOptions options, TableFiles files) {
+        int threads = options.resources().isPresent() ? 1 : options.compactionThreads();
+        return new MergeParallelism(threads, options.subcompactionBytes(), files.writerBytes());
+    }
+
+    List<KeyRange> ranges(Compaction compaction) {
+        return maxThreads == 1 ? List.of(KeyRange.all()) : compaction.split(minRangeBytes);
+    }
+
+    /** Returns the number of threads that fit into the heap. Each needs a writer, and two buffers for each input run. */
+    int threads(Compaction compaction, long heapBytes) {
+        long runBytes = 2 * Math.max(READAHEAD_BYTES, compaction.inputBytes() / compaction.inputEntries());
+        long threadBytes = writerBytes + compaction.runs().size() * runBytes;
+        return (int) Math.min(maxThreads, 1 + heapBytes / HEAP_SHARE / threadBytes);
+    }
+}
