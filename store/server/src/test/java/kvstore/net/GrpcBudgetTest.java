@@ -206,6 +206,41 @@ class GrpcBudgetTest {
         }
     }
 
+    @Test
+    void largerBudgetHasAWiderFirstWindowBeyondWhichCallsStillWait() throws Exception {
+        MemoryBudget large = new MemoryBudget(1 << 30, tick -> requestWaits.countDown(), new LimitLog(warning -> {}));
+        Leases otherClients = new Leases(large);
+        Lease input = otherClients.forInput(() -> {});
+        input.hold(large.limit());
+        assertThat(input.mayReceive(() -> {})).isTrue();
+        try (KvServer wide = KvServer.start(served.service, "127.0.0.1", 0, large)) {
+            ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", wide.port())
+                    .usePlaintext()
+                    .proxyDetector(target -> null)
+                    .build();
+            try {
+                var stub = StoreGrpc.newFutureStub(channel);
+
+                Future<Reply> waiting = stub.ask(put(200_000));
+                requestWaits.await();
+
+                assertThat(stub.ask(put(100_000)).get().hasWritten()).isTrue();
+                assertThat(waiting).isNotDone();
+                otherClients.close();
+                assertThat(waiting.get().hasWritten()).isTrue();
+            } finally {
+                channel.shutdownNow();
+            }
+        }
+    }
+
+    private static Request put(int valueBytes) {
+        Change.Builder put = Change.newBuilder()
+                .setKey(ByteString.copyFrom(KEY))
+                .setValue(ByteString.copyFrom(new byte[valueBytes]));
+        return Request.newBuilder().setWrite(Write.newBuilder().addChanges(put)).build();
+    }
+
     private void releaseOnceARequestWaits() throws Exception {
         requestWaits.await();
         others.close();

@@ -13,9 +13,6 @@ public final class IncomingRequest implements AutoCloseable {
     /** The size of a request is unknown, so its window grows with what has arrived. */
     private static final int WINDOW_GROWTH = 8;
 
-    /** Less than the first window, which also covers prefixes and padding that are not reported. */
-    private static final int LARGE_BYTES = StreamControl.FIRST_WINDOW_BYTES / 8 * 7;
-
     private final StreamControl stream;
     private final Lease input;
     private long receivedBytes;
@@ -28,7 +25,8 @@ public final class IncomingRequest implements AutoCloseable {
 
     void receiving(long totalBytes) {
         receivedBytes = totalBytes;
-        if (totalBytes >= LARGE_BYTES) {
+        // Less than the first window, which also covers prefixes and padding that are not reported.
+        if (totalBytes >= stream.firstWindowBytes() / 8 * 7L) {
             input.progressed();
             regulate();
         }

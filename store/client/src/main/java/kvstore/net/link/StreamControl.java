@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * whatever its size. This class reports its bytes, and suspends it by withholding the updates of the stream's HTTP/2
  * window. Pings and the connection's other calls continue.
  *
- * <p>A client can use a call's first window without asking, so that has room only for a small request. It widens once
+ * <p>A client can use a call's first window without asking, so its size follows the heap. It widens once
  * the call has used half of it: for a single request as far as its {@link IncomingRequest} allows, and for a stream to
  * its share of the server's windows.
  *
@@ -31,7 +31,11 @@ import org.jspecify.annotations.Nullable;
  * #outboundMessage}.
  */
 public final class StreamControl extends ServerStreamTracer {
-    static final int FIRST_WINDOW_BYTES = Lease.GRANULE_BYTES;
+    /** A request that exceeds the first window takes another round trip, which hardly matters beyond this size. */
+    private static final int MAX_FIRST_WINDOW_BYTES = 128 << 10;
+
+    /** The number of first windows that together equal the work pool, unless that is small. */
+    private static final int FIRST_WINDOWS_PER_POOL = 8 << 10;
 
     private static final int MIN_CONNECTION_WINDOW_BYTES = 1 << 20;
 
@@ -46,7 +50,7 @@ public final class StreamControl extends ServerStreamTracer {
     private boolean isSuspended;
     private boolean sharesWindows;
     private boolean isWide;
-    private int windowBytes = FIRST_WINDOW_BYTES;
+    private int windowBytes;
 
     /** Set before the call's handler starts. */
     private @Nullable IncomingRequest request;
@@ -59,10 +63,14 @@ public final class StreamControl extends ServerStreamTracer {
 
     /** What the calls of one server share. */
     private record Port(
-            Function<Attributes, @Nullable Channel> connections, int maxWindowBytes, AtomicInteger wideStreams) {}
+            Function<Attributes, @Nullable Channel> connections,
+            int firstWindowBytes,
+            int maxWindowBytes,
+            AtomicInteger wideStreams) {}
 
     private StreamControl(Port port) {
         this.port = port;
+        this.windowBytes = port.firstWindowBytes;
     }
 
     /**
@@ -72,8 +80,10 @@ public final class StreamControl extends ServerStreamTracer {
      */
     public static NettyServerBuilder addTo(
             NettyServerBuilder server, Function<Attributes, @Nullable Channel> connections, MemoryBudget budget) {
-        Port port = new Port(connections, Math.clamp(budget.limit() / 128, 64 << 10, 8 << 20), new AtomicInteger());
-        return server.flowControlWindow(FIRST_WINDOW_BYTES).addStreamTracerFactory(new Factory() {
+        int first = Math.clamp(budget.limit() / FIRST_WINDOWS_PER_POOL, Lease.GRANULE_BYTES, MAX_FIRST_WINDOW_BYTES);
+        Port port =
+                new Port(connections, first, Math.clamp(budget.limit() / 128, 64 << 10, 8 << 20), new AtomicInteger());
+        return server.flowControlWindow(first).addStreamTracerFactory(new Factory() {
             @Override
             public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
                 return new StreamControl(port);
@@ -100,8 +110,20 @@ public final class StreamControl extends ServerStreamTracer {
             streams = http2.connection();
             FrameCopier.addTo(http2.decoder());
             streamId = streams.remote().lastStreamCreated();
+            adoptFirstWindow(found, streams.local().flowController());
             // gRPC has one setting for both, but the connection's window only limits the throughput.
             resize(0, Math.max(MIN_CONNECTION_WINDOW_BYTES, port.maxWindowBytes));
+        }
+    }
+
+    /** Netty widens all windows once the client has acknowledged the settings, which would resume a suspended call. */
+    private void adoptFirstWindow(Channel open, Http2LocalFlowController windows) {
+        try {
+            if (windows.initialWindowSize() < port.firstWindowBytes) {
+                windows.initialWindowSize(port.firstWindowBytes);
+            }
+        } catch (Http2Exception e) {
+            open.pipeline().fireExceptionCaught(e);
         }
     }
 
@@ -138,7 +160,7 @@ public final class StreamControl extends ServerStreamTracer {
             request.receiving(receivedBytes);
             return;
         }
-        if (!isWide && receivedBytes >= FIRST_WINDOW_BYTES / 2) {
+        if (!isWide && receivedBytes >= port.firstWindowBytes / 2) {
             isWide = true;
             port.wideStreams.addAndGet(sharesWindows ? 1 : 0);
         }
@@ -176,8 +198,12 @@ public final class StreamControl extends ServerStreamTracer {
         }
         isSuspended = suspends;
         int rivals = sharesWindows ? Math.max(WIDEST_STREAMS, port.wideStreams.get()) : WIDEST_STREAMS;
-        int wide = Math.max(2 * FIRST_WINDOW_BYTES, port.maxWindowBytes * WIDEST_STREAMS / rivals);
-        setWindow(suspends ? 0 : isWide ? wide : FIRST_WINDOW_BYTES);
+        int wide = Math.max(2 * port.firstWindowBytes, port.maxWindowBytes * WIDEST_STREAMS / rivals);
+        setWindow(suspends ? 0 : isWide ? wide : port.firstWindowBytes);
+    }
+
+    int firstWindowBytes() {
+        return port.firstWindowBytes;
     }
 
     int maxWindowBytes() {
@@ -190,7 +216,7 @@ public final class StreamControl extends ServerStreamTracer {
             windowBytes = bytes;
             // Until the client has acknowledged the settings, Netty starts with a larger window, and subtracts later.
             // It sends an update only if half of the window is missing, and without one the stream would then stall.
-            int unacknowledged = streams.local().flowController().initialWindowSize() - FIRST_WINDOW_BYTES;
+            int unacknowledged = streams.local().flowController().initialWindowSize() - port.firstWindowBytes;
             resize(streamId, bytes == 0 ? 0 : bytes + 2 * unacknowledged);
         }
     }
