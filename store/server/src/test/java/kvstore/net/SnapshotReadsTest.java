@@ -21,7 +21,6 @@ import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.internal.MultiGet;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.store.GroupedWrites;
 import kvstore.net.store.ServedChanges;
@@ -177,7 +176,7 @@ class SnapshotReadsTest {
         }
     }
 
-    private final class ObservedSnapshot implements Snapshot, MultiGet {
+    private final class ObservedSnapshot implements Snapshot {
         private final Snapshot snapshot;
 
         ObservedSnapshot(Snapshot snapshot) {
@@ -191,16 +190,6 @@ class SnapshotReadsTest {
                 throw new IOException("bad block");
             }
             return snapshot.find(key);
-        }
-
-        @Override
-        public void findEach(List<byte[]> keys, Receiver receiver) throws IOException {
-            for (int i = 0; i < keys.size(); i++) {
-                Entry entry = find(keys.get(i));
-                if (entry != null && !receiver.accept(i, entry)) {
-                    return;
-                }
-            }
         }
 
         @Override

@@ -4,15 +4,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import kvstore.Entry;
 import kvstore.Snapshot;
-import kvstore.internal.MultiGet;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
@@ -47,7 +44,7 @@ public final class SnapshotGets {
 
     private static void readAndClose(Snapshot snapshot, List<Request> gets, Consumer<Reply> answer) {
         List<CompletableFuture<?>> remote = new ArrayList<>();
-        for (Request get : snapshot instanceof MultiGet local ? readTogether(local, gets, answer) : gets) {
+        for (Request get : gets) {
             try {
                 byte[] key = get.getGet().getKey().toByteArray();
                 CompletableFuture<@Nullable Entry> found = VersionedSnapshot.findRemote(snapshot, key);
@@ -67,29 +64,6 @@ public final class SnapshotGets {
         Callbacks.whenDone(
                 CompletableFuture.allOf(remote.toArray(CompletableFuture<?>[]::new)),
                 (all, failure) -> close(snapshot));
-    }
-
-    /** Returns the gets that have no reply after a failure. Reading them separately fails only the affected keys. */
-    private static List<Request> readTogether(MultiGet snapshot, List<Request> gets, Consumer<Reply> answer) {
-        List<byte[]> keys = new ArrayList<>(gets.size());
-        gets.forEach(get -> keys.add(get.getGet().getKey().toByteArray()));
-        BitSet found = new BitSet(gets.size());
-        try {
-            snapshot.findEach(keys, (index, entry) -> {
-                found.set(index);
-                send(gets.get(index), entry, null, answer);
-                return true;
-            });
-        } catch (IOException | RuntimeException | Error _) {
-            return IntStream.range(0, gets.size())
-                    .filter(index -> !found.get(index))
-                    .mapToObj(gets::get)
-                    .toList();
-        }
-        for (int index = found.nextClearBit(0); index < gets.size(); index = found.nextClearBit(index + 1)) {
-            send(gets.get(index), null, null, answer);
-        }
-        return List.of();
     }
 
     /** Never throws, so each get has one reply. */
