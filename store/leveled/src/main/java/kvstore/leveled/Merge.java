@@ -173,7 +173,7 @@ final class Merge {
                 if (expired) {
                     writer.addTombstone(merged.keyArray(), merged.keyOffset(), merged.keyLength());
                 } else {
-                    TableFiles.add(writer, merged);
+                    writer.add(merged);
                 }
                 bytes = writer.fileBytes();
                 more = nextKept(merged);

@@ -199,7 +199,7 @@ final class TableFiles {
             }
             return write(0, memtable.versions(), writer -> {
                 do {
-                    add(writer, entries);
+                    writer.add(entries);
                 } while (nextToFlush(entries, deleted));
             });
         }
@@ -317,21 +317,6 @@ final class TableFiles {
         for (TableHandle handle : tables) {
             handle.closeAfter(because);
             remove(handle.number());
-        }
-    }
-
-    /** Adds the cursor's current entry to the writer. */
-    static void add(BlockTableWriter writer, EntryCursor entry) throws IOException {
-        if (entry.isTombstone()) {
-            writer.addTombstone(entry.keyArray(), entry.keyOffset(), entry.keyLength());
-        } else {
-            writer.add(
-                    entry.keyArray(),
-                    entry.keyOffset(),
-                    entry.keyLength(),
-                    entry.valueArray(),
-                    entry.valueOffset(),
-                    entry.valueLength());
         }
     }
 

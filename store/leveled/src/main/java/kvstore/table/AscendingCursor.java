@@ -1,6 +1,7 @@
 package kvstore.table;
 
 import java.io.IOException;
+import kvstore.Compression;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.ReadCounts;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,12 @@ final class AscendingCursor extends EntryCursor {
             return show();
         }
         return nextBlock();
+    }
+
+    /** See {@link BlockReads#packed}. */
+    @Nullable
+    PackedBlock packedBlock(Compression compression) {
+        return reads.packed(compression);
     }
 
     @Override

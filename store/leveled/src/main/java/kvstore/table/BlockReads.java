@@ -2,6 +2,7 @@ package kvstore.table;
 
 import java.io.IOException;
 import java.util.Objects;
+import kvstore.Compression;
 import kvstore.CorruptionException;
 import kvstore.sorted.ReadCounts;
 import kvstore.sorted.ScanBuffers;
@@ -118,6 +119,18 @@ final class BlockReads {
         current = next;
         next += range.step;
         return true;
+    }
+
+    /** Returns the current block as stored, if it is in the readahead buffer and its table has this compression. */
+    @Nullable
+    PackedBlock packed(Compression compression) {
+        TableBlocks blocks = partition;
+        if (blocks == null || blocks.compression() != compression || current < pieceFirst || current >= pieceEnd) {
+            return null;
+        }
+        BlockIndex index = blocks.index();
+        int at = (int) (index.offset(current) - index.offset(pieceFirst));
+        return new PackedBlock(piece, at, index.storedBytes(current) - TableFormat.TRAILER_BYTES);
     }
 
     /** Returns the exception for a current block with undecodable entries. */

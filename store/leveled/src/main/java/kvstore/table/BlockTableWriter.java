@@ -8,6 +8,7 @@ import kvstore.TableOptions;
 import kvstore.codec.Printable;
 import kvstore.filter.BloomFilterBuilder;
 import kvstore.io.AppendFile;
+import kvstore.sorted.EntryCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +94,27 @@ public final class BlockTableWriter {
      */
     public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
             throws IOException {
+        add(key, keyOffset, keyLength, value, valueOffset, valueLength, null);
+    }
+
+    /**
+     * Adds a cursor's current entry, which may be a tombstone. A large value that already has a block of its own is
+     * not compressed again: if its table has the same compression, the stored block is copied.
+     */
+    public void add(EntryCursor entry) throws IOException {
+        if (entry.isTombstone()) {
+            addTombstone(entry.keyArray(), entry.keyOffset(), entry.keyLength());
+            return;
+        }
+        PackedBlock source = entry.valueLength() >= options.blockBytes() && entry.origin() instanceof AscendingCursor table
+                ? table.packedBlock(options.compression())
+                : null;
+        add(entry.keyArray(), entry.keyOffset(), entry.keyLength(), entry.valueArray(), entry.valueOffset(), entry.valueLength(), source);
+    }
+
+    /** @param source a block that contains the entry, and possibly others */
+    private void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength, @Nullable PackedBlock source)
+            throws IOException {
         Objects.checkFromIndexSize(valueOffset, valueLength, value.length);
         if (valueLength > Limits.MAX_VALUE_BYTES) {
             throw new IllegalArgumentException(
@@ -105,7 +127,8 @@ public final class BlockTableWriter {
             beginEntry(key, keyOffset, keyLength, shared);
             block.addAlone(key, keyOffset, keyLength, value, valueOffset, valueLength);
             remember(key, keyOffset, keyLength, shared);
-            endBlock();
+            // A block with any other entry is longer.
+            endBlock(source != null && source.rawBytes() == block.contentBytes() ? source : null);
         } else {
             append(key, keyOffset, keyLength, shared, value, valueOffset, valueLength);
         }
@@ -188,13 +211,18 @@ public final class BlockTableWriter {
     }
 
     private void endBlock() throws IOException {
+        endBlock(null);
+    }
+
+    /** @param packed a stored block with the same entries, which is then copied */
+    private void endBlock(@Nullable PackedBlock packed) throws IOException {
         if (block.isEmpty()) {
             return;
         }
         block.finish(lastKey, lastKeyLength);
         totals.blocks++;
         totals.contentBytes += block.contentBytes();
-        partitions.endBlock(blocks.write(block), block.contentBytes());
+        partitions.endBlock(packed == null ? blocks.write(block) : blocks.copy(packed), block.contentBytes());
         if (prepopulation != null) {
             prepopulation.offer(block);
         }

@@ -43,7 +43,19 @@ final class BlockWriter {
         int raw = block.contentBytes();
         BlockCodec used =
                 codec.compression() == Compression.NONE || !writeCompressed(block, raw) ? writeAsItIs(block) : codec;
-        int checksum = out.writeTrailer(start, raw, used.id());
+        return end(start, raw, used.id());
+    }
+
+    /** Like {@link #write}, for a block of another table. Only the checksum changes, because it covers the offset. */
+    int copy(PackedBlock block) throws IOException {
+        long start = out.position();
+        out.begin();
+        out.write(block.bytes(), block.offset(), block.length());
+        return end(start, block.rawBytes(), block.codecId());
+    }
+
+    private int end(long start, int raw, byte codecId) throws IOException {
+        int checksum = out.writeTrailer(start, raw, codecId);
         LittleEndian.putInt(number, 0, checksum);
         blocksChecksum.update(number, 0, number.length);
         return (int) (out.position() - start);

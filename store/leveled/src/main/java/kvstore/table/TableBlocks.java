@@ -63,6 +63,10 @@ final class TableBlocks {
         return index;
     }
 
+    Compression compression() {
+        return compression;
+    }
+
     /** Returns whether the table is compressed, which makes rereading a block more expensive than copying it. */
     boolean areCompressed() {
         return compression != Compression.NONE;

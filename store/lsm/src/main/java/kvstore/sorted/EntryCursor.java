@@ -35,6 +35,11 @@ public abstract class EntryCursor implements Closeable {
         return ReadCounts.NOTHING;
     }
 
+    /** Returns the cursor that decoded the current entry: this one, or one of its direct or indirect sources. */
+    public final EntryCursor origin() {
+        return shown;
+    }
+
     /** Returns whether the current entry is a tombstone, which has no value. */
     public final boolean isTombstone() {
         return shown.tombstone;
