@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Linux can cache zeros written in a single call in one 2 MB huge page, which takes one fault instead of 512 (on
  * ext4 since 6.16). Large extents are therefore written in pieces of that size.
  *
- * <p><b>Threads.</b> Not thread-safe. The background thread is an internal detail.
+ * <p><b>Threads.</b> Not thread-safe. The background threads are an internal detail.
  */
 final class LogPreallocator {
     private static final long PAGE_BYTES = 4 << 10;
@@ -37,7 +39,10 @@ final class LogPreallocator {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10).asReadOnlyBuffer();
 
     /** A single thread shared by all logs of the process, which exits when idle. */
-    private static final Executor BACKGROUND = backgroundThread();
+    private static final Executor BACKGROUND = backgroundThread("kvstore-log-room");
+
+    /** Unmapping waits for every thread of the JVM, so it must delay neither an append nor the next extent. */
+    private static final Executor UNMAPPING = backgroundThread("kvstore-log-unmap");
 
     private final Path path;
     private final UninterruptibleFile file;
@@ -48,6 +53,9 @@ final class LogPreallocator {
      * that close would hang.
      */
     private @Nullable FutureTask<Step> coming;
+
+    /** The mappings of full extents, until they are unmapped. */
+    private final Queue<Mapping> retired = new ConcurrentLinkedQueue<>();
 
     private @Nullable Mapping window;
     private long windowStart;
@@ -107,20 +115,31 @@ final class LogPreallocator {
             FutureTask<Step> next = new FutureTask<>(() -> makeStep(fileEnd, from, map));
             BACKGROUND.execute(next);
             coming = next;
+            if (!retired.isEmpty()) {
+                UNMAPPING.execute(this::unmapRetired);
+            }
         }
     }
 
-    /** Waits for any background preallocation and releases the mapping. */
+    /** Waits for any background preallocation and releases all mappings. */
     void close() {
         takeComing();
         replaceWindow(null);
+        unmapRetired();
     }
 
     private void replaceWindow(@Nullable Mapping next) {
         if (window != null) {
-            window.unmap();
+            retired.add(window);
         }
         window = next;
+    }
+
+    /** Synchronized, so that {@link #close} also waits for a mapping that the unmapping thread has taken. */
+    private synchronized void unmapRetired() {
+        for (Mapping full = retired.poll(); full != null; full = retired.poll()) {
+            full.unmap();
+        }
     }
 
     private void takeComing() {
@@ -194,10 +213,10 @@ final class LogPreallocator {
         }
     }
 
-    private static Executor backgroundThread() {
+    private static Executor backgroundThread(String name) {
         ThreadPoolExecutor executor =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread thread = new Thread(null, work, "kvstore-log-room", 0, false);
+                    Thread thread = new Thread(null, work, name, 0, false);
                     thread.setDaemon(true);
                     thread.setContextClassLoader(null); // as in BackgroundThreads
                     return thread;

@@ -1,5 +1,6 @@
 package kvstore.io;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +16,8 @@ import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogFileTest {
@@ -142,6 +145,18 @@ class LogFileTest {
         byte[] expected = new byte[2 * pages];
         Arrays.fill(expected, (byte) 7);
         assertHolds(expected, 0);
+    }
+
+    /** A mapping that outlived its log would keep the disk space of the deleted file. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void closeUnmapsEveryExtent() throws IOException {
+        try (LogFile log = new LogFile(path, 0)) {
+            appendRecords(log, 5000);
+        }
+
+        String maps = Files.readString(Path.of("/proc/self/maps"), ISO_8859_1);
+        assertThat(maps).doesNotContain(path.toRealPath().toString());
     }
 
     private void cutToNothing() throws IOException {

@@ -106,14 +106,29 @@ public final class BlockTableWriter {
             addTombstone(entry.keyArray(), entry.keyOffset(), entry.keyLength());
             return;
         }
-        PackedBlock source = entry.valueLength() >= options.blockBytes() && entry.origin() instanceof AscendingCursor table
-                ? table.packedBlock(options.compression())
-                : null;
-        add(entry.keyArray(), entry.keyOffset(), entry.keyLength(), entry.valueArray(), entry.valueOffset(), entry.valueLength(), source);
+        PackedBlock source =
+                entry.valueLength() >= options.blockBytes() && entry.origin() instanceof AscendingCursor table
+                        ? table.packedBlock(options.compression())
+                        : null;
+        add(
+                entry.keyArray(),
+                entry.keyOffset(),
+                entry.keyLength(),
+                entry.valueArray(),
+                entry.valueOffset(),
+                entry.valueLength(),
+                source);
     }
 
     /** @param source a block that contains the entry, and possibly others */
-    private void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength, @Nullable PackedBlock source)
+    private void add(
+            byte[] key,
+            int keyOffset,
+            int keyLength,
+            byte[] value,
+            int valueOffset,
+            int valueLength,
+            @Nullable PackedBlock source)
             throws IOException {
         Objects.checkFromIndexSize(valueOffset, valueLength, value.length);
         if (valueLength > Limits.MAX_VALUE_BYTES) {
