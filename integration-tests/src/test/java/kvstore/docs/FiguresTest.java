@@ -42,6 +42,18 @@ class FiguresTest {
         return Stream.of(
                 new Statement(
                         "docs/internals/servers.md",
+                        "up to %s KiB of keys ahead",
+                        Long.toString(kibi(constant("kvstore.net.redis.ScanReadAhead", "MAX_BYTES")))),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "at most %s scans",
+                        Long.toString(constant("kvstore.net.redis.ScanReadAhead", "MAX_SCANS"))),
+                new Statement(
+                        "docs/network.md",
+                        "between 8 and %s KiB",
+                        Long.toString(kibi(constant("kvstore.net.link.StreamControl", "MAX_FIRST_WINDOW_BYTES")))),
+                new Statement(
+                        "docs/internals/servers.md",
                         "the group's tables, up to %s GiB",
                         Long.toString(constant(retention, "MAX_BYTES") >> 30)),
                 new Statement(

@@ -20,6 +20,7 @@ import kvstore.cluster.v1.Forget;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Step;
 import kvstore.consensus.Consensus;
+import kvstore.consensus.NotProposedException;
 import kvstore.net.link.MemoryBudget;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
@@ -72,6 +73,19 @@ class ProposalsTest {
         var outcome = proposals.write(List.of(prepare)).getFirst();
 
         assertThat(outcome.exceptionNow()).hasMessageContaining("touch fewer at a time");
+    }
+
+    @Test
+    void writesBeyondTheWorkPoolAreReturnedToTheirSenders() {
+        Write large = Write.newBuilder()
+                .addChanges(Change.newBuilder().setValue(ByteString.copyFrom(new byte[1 << 20])))
+                .build();
+
+        var outcomes = proposals.write(Collections.nCopies(100, large));
+
+        assertThat(outcomes.stream().filter(outcome -> !outcome.isDone()).count())
+                .isBetween(7L, Math.min(64, MemoryBudget.OF_PROCESS.limit() >> 20));
+        assertThat(outcomes.getLast().exceptionNow()).isInstanceOf(NotProposedException.class);
     }
 
     @Test

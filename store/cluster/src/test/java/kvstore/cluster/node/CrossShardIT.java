@@ -33,6 +33,7 @@ import kvstore.net.KvClient;
 import kvstore.net.StoreConnection;
 import kvstore.net.Update;
 import kvstore.net.UpdateResult;
+import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
@@ -129,6 +130,24 @@ class CrossShardIT {
             assertThat(result.refusedCondition()).isEqualTo(failing + 1);
             assertThat(Objects.requireNonNull(result.current()).value()).isEqualTo(bytes("taken"));
             assertThat(values(client.snapshot(), prefix)).containsExactly("taken");
+        }
+    }
+
+    /** A pipeline of {@code EXPIRE}s has no conditions, and relies on this. */
+    @Test
+    void touchOfAMissingKeyRefusesTheWholeWrite() throws Exception {
+        for (int missing : new int[] {0, 7, KEYS - 1}) {
+            String prefix = "touch" + missing + ":";
+            client.write(batch(prefix, 0));
+            client.delete(bytes(prefix + missing));
+            Write.Builder touches = putAll(prefix);
+            touches.getChangesBuilderList()
+                    .forEach(change -> change.setKind(Change.Kind.TOUCH).setTtlMillis(1_000_000));
+
+            Reply reply = ask(Request.newBuilder().setWrite(touches).build());
+
+            assertThat(reply.getWritten().getRefusedCondition()).isEqualTo(missing + 1);
+            assertThat(redis.ask("TTL " + prefix + 1)).isEqualTo(":-1");
         }
     }
 
