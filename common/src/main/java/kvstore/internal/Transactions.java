@@ -27,6 +27,11 @@ public final class Transactions {
         }
     }
 
+    /** A snapshot that knows whether its store has ever had a TTL, which saves the lookup of a TTL to keep. */
+    public interface TtlAware {
+        boolean mayHaveTtls();
+    }
+
     /** Begins a transaction that reads a snapshot from the source, and commits with {@link KeyValueStore#writeIf}. */
     public static StoreTransaction begin(KeyValueStore store, SnapshotSource source, Duration timeout)
             throws IOException {

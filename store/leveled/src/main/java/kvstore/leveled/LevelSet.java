@@ -167,6 +167,7 @@ final class LevelSet implements TableSet {
 
     @Override
     public void getAll(KeyBatch batch) throws IOException {
+        batch.sort();
         for (TableHandle handle : levelZero) {
             batch.search(handle.table().lookups());
         }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of one table that a multi-get has read from the file, so that it reads each only once, even if the cache
- * does not admit it. Keys ascend, so the last partition and the last block suffice. A key's hash selects its filter
+ * does not admit it. Keys mostly ascend, so the last partition and the last block suffice. A key's hash selects its filter
  * page, so all pages of the current group are kept.
  *
  * <p><b>Threads.</b> Not thread-safe.
@@ -23,8 +23,6 @@ final class SharedReads {
 
     private long blockOffset;
     private int contentBytes;
-    private @Nullable StoredBlock reader;
-    private long readerVersion;
 
     /** Returns the pages of a group by their numbers, for the caller to add to. */
     Map<Integer, byte[]> pagesOf(Group group) {
@@ -47,19 +45,22 @@ final class SharedReads {
 
     /** Returns an array that starts with the {@link #contentBytes} of the block at a file offset, or null. */
     byte @Nullable [] block(long offset) {
-        return offset == blockOffset && reader != null && reader.version() == readerVersion ? block : null;
+        return offset == blockOffset ? block : null;
     }
 
     int contentBytes() {
         return contentBytes;
     }
 
+    /** Releases the block, before the thread's {@link StoredBlock} reads another one. */
+    void dropBlock() {
+        block = null;
+    }
+
     /** Keeps the result of {@link StoredBlock#readOnce}. */
-    void keep(long offset, byte[] bytes, StoredBlock from) {
+    void keep(long offset, byte[] bytes, int length) {
         block = bytes;
         blockOffset = offset;
-        contentBytes = from.contentBytes();
-        reader = from;
-        readerVersion = from.version();
+        contentBytes = length;
     }
 }

@@ -33,7 +33,6 @@ final class StoredBlock {
     private byte[] scratch = NOTHING;
     private byte[] unpacked = NOTHING;
     private int contentBytes;
-    private long version;
 
     static StoredBlock ofThread() {
         return OF_THREAD.get();
@@ -74,7 +73,6 @@ final class StoredBlock {
     }
 
     private byte[] readPacked(TableFile file, long offset, int stored) throws IOException {
-        version++;
         byte[] bytes = stored <= scratch.length ? scratch : new byte[stored];
         file.readUnchecked(offset, bytes, 0, stored);
         check(file, offset, bytes, 0, stored);
@@ -168,11 +166,6 @@ final class StoredBlock {
                     "compression " + (id & 0xFF));
         }
         return codec;
-    }
-
-    /** Returns a number that changes whenever the result of {@link #readOnce} becomes invalid. */
-    long version() {
-        return version;
     }
 
     /** Returns the content length of the block last processed by {@link #unpack} or {@link #readOnce}. */

@@ -93,9 +93,12 @@ final class TableBlocks {
             return LookupSteps.searched(trace, 0, find(bytes, bytes.length - TableFormat.TRAILER_BYTES, block, key));
         }
         long offset = index.offset(block);
-        bytes = shared == null ? null : shared.block(offset);
-        if (shared != null && bytes != null) {
-            return find(bytes, shared.contentBytes(), block, key);
+        if (shared != null) {
+            bytes = shared.block(offset);
+            if (bytes != null) {
+                return find(bytes, shared.contentBytes(), block, key);
+            }
+            shared.dropBlock();
         }
         int stored = index.storedBytes(block);
         // A table that has been read this often is probably long-lived.
@@ -108,7 +111,7 @@ final class TableBlocks {
         bytes = reader.readOnce(file, offset, stored);
         counters.read(1, stored);
         if (shared != null) {
-            shared.keep(offset, bytes, reader);
+            shared.keep(offset, bytes, reader.contentBytes());
         }
         return LookupSteps.searched(trace, stored, find(bytes, reader.contentBytes(), block, key));
     }

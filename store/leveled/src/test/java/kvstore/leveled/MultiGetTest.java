@@ -16,7 +16,6 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import kvstore.Compression;
 import kvstore.CorruptionException;
 import kvstore.Durability;
 import kvstore.KeyRange;
@@ -27,7 +26,6 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreTransaction;
 import kvstore.TableOptions;
-import kvstore.internal.MultiGet;
 import kvstore.io.ForwardingDisk;
 import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
@@ -35,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a multi-get returns what single gets return, with fewer reads. */
 class MultiGetTest {
@@ -104,11 +101,8 @@ class MultiGetTest {
         for (byte[] key : keys) {
             single.add(reader.get(key));
         }
-        List<byte @Nullable []> received = new ArrayList<>(Collections.nCopies(keys.size(), null));
-        MultiGet.findEach(reader, keys, (index, entry) -> received.set(index, entry.value()) == null);
 
         assertThat(reader.getAll(keys).toArray()).as(where).isEqualTo(single.toArray());
-        assertThat(received.toArray()).as(where).isEqualTo(single.toArray());
     }
 
     @Test
@@ -124,44 +118,29 @@ class MultiGetTest {
         }
     }
 
+    /** Keys that differ only beyond the sorted bytes stay in the caller's order, and return to earlier blocks. */
+    @ParameterizedTest
+    @CsvSource({"0", "1000000"})
+    void keysThatTheSortCannotOrderAreFound(long cacheBytes) throws IOException {
+        try (KeyValueStore store = StorageEngine.named("leveled").open(Path.of("/data"), options(cacheBytes))) {
+            List<byte[]> keys = new ArrayList<>();
+            for (int i = 0; i < 1_000; i++) {
+                keys.add((i % 2 + " long shared prefix " + i).getBytes(UTF_8));
+                store.put(keys.getLast(), keys.getLast());
+            }
+            store.flush();
+            new Random(1).ints(3_000, 0, 1_000).forEach(i -> keys.add(keys.get(i)));
+
+            assertThat(store.getAll(keys).toArray()).isEqualTo(keys.toArray());
+        }
+    }
+
     @Test
     void duplicateKeysGetSeparateArrays() throws IOException {
         try (KeyValueStore store = filled("leveled", options(0))) {
             List<byte @Nullable []> values = store.getAll(List.of(key(1), key(1)));
 
             assertThat(values.getFirst()).isEqualTo(values.getLast()).isNotSameAs(values.getLast());
-        }
-    }
-
-    @Test
-    void receiverCanStopTheLookups() throws IOException {
-        try (KeyValueStore store = filled("leveled", options(0))) {
-            store.put(key(1), key(1));
-            List<Integer> received = new ArrayList<>();
-            reads.set(0);
-
-            try (Snapshot snapshot = store.snapshot()) {
-                MultiGet.findEach(snapshot, range(100), (index, _) -> !received.add(index));
-            }
-
-            assertThat(received).containsExactly(1);
-            assertThat(reads).hasValue(0);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NONE", "LZ4"})
-    void receiverMayReadOtherBlocks(Compression compression) throws IOException {
-        StoreOptions options = options(0);
-        try (KeyValueStore store =
-                        filled("leveled", options.withTables(options.tables().withCompression(compression)));
-                Snapshot snapshot = store.snapshot()) {
-            List<byte[]> received = new ArrayList<>();
-
-            MultiGet.findEach(
-                    snapshot, range(50), (_, entry) -> received.add(entry.value()) && store.get(key(KEYS / 2)) != null);
-
-            assertThat(received).containsExactlyElementsOf(range(50));
         }
     }
 

@@ -1,8 +1,6 @@
 package kvstore.lsm;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import kvstore.Cursor;
@@ -11,7 +9,7 @@ import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.explain.Trace;
-import kvstore.internal.MultiGet;
+import kvstore.internal.Transactions;
 import kvstore.sorted.KeyBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of the store at a {@link LsmReadPoint}. Its view keeps its memtables, with all their
  * versions, in memory until the snapshot is closed.
  */
-final class LsmSnapshot implements Snapshot, MultiGet {
+final class LsmSnapshot implements Snapshot, Transactions.TtlAware {
     private final LsmReadPoint point;
     private final WritePath writes;
     private boolean closed;
@@ -60,29 +58,16 @@ final class LsmSnapshot implements Snapshot, MultiGet {
 
     @Override
     public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
-        List<byte @Nullable []> values = new ArrayList<>(Collections.nCopies(keys.size(), null));
-        search(new KeyBatch(keys, (index, stored) -> {
-            values.set(index, point.time().value(stored, null));
-            return true;
-        }));
-        return values;
-    }
-
-    @Override
-    public void findEach(List<byte[]> keys, Receiver receiver) throws IOException {
-        search(new KeyBatch(keys, (index, stored) -> {
-            Entry entry = point.time().entry(stored);
-            return entry == null || receiver.accept(index, entry);
-        }));
-    }
-
-    private void search(KeyBatch batch) throws IOException {
+        KeyBatch batch = new KeyBatch(keys);
         retain();
         try {
             point.view().getAll(batch, point.sequence());
         } finally {
             point.view().release();
         }
+        List<byte @Nullable []> values = batch.values();
+        values.replaceAll(stored -> point.time().value(stored, null));
+        return values;
     }
 
     @Override
@@ -103,6 +88,11 @@ final class LsmSnapshot implements Snapshot, MultiGet {
     @Override
     public Cursor scanReverse(KeyRange range, @Nullable Trace trace) {
         return openCursor(range, true, trace);
+    }
+
+    @Override
+    public boolean mayHaveTtls() {
+        return point.time().mayHide();
     }
 
     /** Returns whether this is a snapshot of the write path's store, and the store has had no write since. */

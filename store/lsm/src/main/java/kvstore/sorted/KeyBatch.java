@@ -1,82 +1,94 @@
 package kvstore.sorted;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import kvstore.Limits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unresolved keys of a multi-get, in ascending order. The caller searches one source after the other, newest first.
+ * The unresolved keys of a multi-get. The caller searches one source after the other, newest first.
  * The first source that has a value or a tombstone for a key resolves it.
  *
  * <p><b>Threads.</b> Not thread-safe. After an exception, the batch must be discarded.
  */
 public final class KeyBatch {
-    /** A memtable, table or level. It receives the keys in ascending order, so it may reuse what it read last. */
+    /** A memtable, table or level. Keys mostly ascend after {@link #sort}, so it may reuse what it read last. */
     @FunctionalInterface
     public interface Source {
         /** See {@link SortedTable#get(byte[])}. */
         byte @Nullable [] get(byte[] key) throws IOException;
     }
 
-    /** Receives the values, in any order. */
-    @FunctionalInterface
-    public interface Receiver {
-        /**
-         * Takes ownership of a value, and returns whether to continue.
-         *
-         * @param index the key's position in the caller's list
-         */
-        boolean accept(int index, byte[] stored) throws IOException;
-    }
+    private final byte[][] keys;
+    private final List<byte @Nullable []> values;
 
-    private static final class Wanted implements Comparable<Wanted> {
-        final byte[] key;
-        final int index;
+    /** For each unresolved key: its index in the bits of {@link #indexMask}, and its sort key in the higher bits. */
+    private final long[] order;
 
-        Wanted(byte[] key, int index) {
-            this.key = key;
-            this.index = index;
-        }
+    private final long indexMask;
 
-        @Override
-        public int compareTo(Wanted other) {
-            return Arrays.compareUnsigned(key, other.key);
-        }
-    }
-
-    private final Wanted[] wanted;
-    private final Receiver receiver;
-
-    /** The number of unresolved keys, which are at the start of the array. */
+    /** The number of unresolved keys, which are at the start of {@link #order}. */
     private int count;
 
     /** @throws IllegalArgumentException if a key is empty or too long */
-    public KeyBatch(List<byte[]> keys, Receiver receiver) {
-        this.wanted = new Wanted[keys.size()];
-        this.receiver = receiver;
-        for (byte[] key : keys) {
-            Limits.checkKey(key);
-            wanted[count] = new Wanted(key, count);
-            count++;
+    public KeyBatch(List<byte[]> wanted) {
+        this.keys = wanted.toArray(new byte[0][]);
+        this.values = new ArrayList<>(Collections.nCopies(keys.length, null));
+        this.count = keys.length;
+        this.order = new long[count];
+        this.indexMask = 2L * Integer.highestOneBit(count | 1) - 1;
+        for (int i = 0; i < count; i++) {
+            Limits.checkKey(keys[i]);
+            order[i] = i;
         }
-        Arrays.sort(wanted);
+    }
+
+    /**
+     * Orders the unresolved keys by the first bytes after their common prefix. Comparing whole keys would cost more than
+     * cached lookups gain from the order, and no result depends on it.
+     */
+    public void sort() {
+        int common = count == 0 ? 0 : keyAt(0).length;
+        for (int i = 1; i < count; i++) {
+            byte[] key = keyAt(i);
+            int same = Arrays.mismatch(keyAt(0), 0, common, key, 0, Math.min(common, key.length));
+            common = same < 0 ? common : same;
+        }
+        for (int i = 0; i < count; i++) {
+            byte[] key = keyAt(i);
+            long signed = KeyPrefix.of(key, common, key.length - common) ^ Long.MIN_VALUE;
+            order[i] = (signed & ~indexMask) | indexAt(i);
+        }
+        Arrays.sort(order, 0, count);
     }
 
     /** Looks up the unresolved keys in a source. */
     public void search(Source source) throws IOException {
         int unresolved = 0;
         for (int i = 0; i < count; i++) {
-            Wanted next = wanted[i];
-            byte[] answer = source.get(next.key);
+            byte[] answer = source.get(keyAt(i));
             if (answer == null) {
-                wanted[unresolved++] = next;
-            } else if (!Tombstone.is(answer) && !receiver.accept(next.index, answer)) {
-                count = 0;
-                return;
+                order[unresolved++] = order[i];
+            } else if (!Tombstone.is(answer)) {
+                values.set(indexAt(i), answer);
             }
         }
         count = unresolved;
+    }
+
+    /** Returns the stored values in the caller's order, with null for each missing key. The caller may change the list. */
+    public List<byte @Nullable []> values() {
+        return values;
+    }
+
+    private int indexAt(int position) {
+        return (int) (order[position] & indexMask);
+    }
+
+    private byte[] keyAt(int position) {
+        return keys[indexAt(position)];
     }
 }

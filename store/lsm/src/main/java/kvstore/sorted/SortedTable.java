@@ -31,7 +31,10 @@ public interface SortedTable extends Closeable {
     /** Like {@link #get(byte[])}, and records the steps in the trace, if there is one. */
     byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException;
 
-    /** Returns a source for one multi-get, whose lookups may share what they read from the file. */
+    /**
+     * Returns a source for one multi-get, whose lookups may share what they read from the file. It becomes invalid when
+     * the calling thread reads a table in any other way.
+     */
     default KeyBatch.Source lookups() {
         return this::get;
     }
