@@ -35,6 +35,9 @@ final class MappedReadFile implements ReadFile {
     /** Windows reports no page as resident, and the other systems are not known to read around a page fault. */
     private static final boolean SAMPLES = OperatingSystem.isLinux();
 
+    /** Longer reads belong to scans and compactions, which gain from the kernel's readahead. */
+    private static final int MAX_RANDOM_READ_BYTES = 16 << 10;
+
     private final Path path;
 
     /**
@@ -136,6 +139,9 @@ final class MappedReadFile implements ReadFile {
                 file = openPositional();
             }
             if (file != null) {
+                if (length <= MAX_RANDOM_READ_BYTES) {
+                    mapping.willNeed(position, length);
+                }
                 file.read(position, bytes, offset, length);
             }
             return file != null;

@@ -62,15 +62,7 @@ final class Mapping {
                 .daemon()
                 .inheritInheritableThreadLocals(false)
                 .start(task);
-        try {
-            return BackgroundThreads.resultOf(task);
-        } catch (IllegalStateException failed) {
-            switch (failed.getCause()) {
-                case IOException e -> throw e;
-                case RuntimeException e -> throw e;
-                case null, default -> throw failed;
-            }
-        }
+        return BackgroundThreads.ioResultOf(task);
     }
 
     MappedMemory memory() {
@@ -80,6 +72,11 @@ final class Mapping {
     /** Returns whether the page with this byte is in the page cache. */
     boolean isResident(long index) {
         return segment.asSlice(index, 1).isLoaded();
+    }
+
+    /** See {@link PageAdvice}. */
+    void willNeed(long index, int length) {
+        PageAdvice.willNeed(segment.address() + index, length);
     }
 
     /** Releases the mapping. A later access throws an {@link IllegalStateException}. */

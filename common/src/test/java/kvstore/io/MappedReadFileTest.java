@@ -262,6 +262,21 @@ class MappedReadFileTest {
         }
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void adviceForMissingOrUnmappedPagesIsHarmless() throws IOException {
+        residency.record(false);
+        byte[] read = new byte[100];
+        try (MappedReadFile file = MappedReadFile.open(path, residency)) {
+            truncateTo(5_000);
+            PageAdvice.willNeed(1, read.length);
+
+            assertThatThrownBy(() -> file.read(50_000, read, 0, read.length)).isInstanceOf(EOFException.class);
+            file.read(4_050, read, 0, read.length);
+        }
+        assertThat(read).isEqualTo(Arrays.copyOfRange(content, 4_050, 4_150));
+    }
+
     private void truncateTo(int length) throws IOException {
         try (RandomAccessFile other = new RandomAccessFile(path.toString(), "rw")) {
             other.setLength(length);

@@ -1,5 +1,6 @@
 package kvstore.io.internal;
 
+import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -47,6 +48,19 @@ public final class BackgroundThreads {
             thread.setContextClassLoader(null); // the thread may outlive the application that started it
             return thread;
         };
+    }
+
+    /** Like {@link #resultOf}, but also rethrows an {@link IOException} or a {@link RuntimeException}. */
+    public static <T> T ioResultOf(FutureTask<T> task) throws IOException {
+        try {
+            return resultOf(task);
+        } catch (IllegalStateException failed) {
+            switch (failed.getCause()) {
+                case IOException e -> throw e;
+                case RuntimeException e -> throw e;
+                case null, default -> throw failed;
+            }
+        }
     }
 
     /**
