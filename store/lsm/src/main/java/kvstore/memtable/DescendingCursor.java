@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
  * {@link SkipList#stepBack}.
  */
 final class DescendingCursor extends MemtableCursor {
+    private final ReadLane lane;
     private final byte @Nullable [] from;
     private final byte @Nullable [] to;
     private final Splice splice = new Splice();
 
-    DescendingCursor(SkipList list, ByteArena values, KeyRange range, long sequence) {
+    DescendingCursor(SkipList list, ReadLane lane, ByteArena values, KeyRange range, long sequence) {
         super(list, values, sequence);
+        this.lane = lane;
         this.from = range.from();
         this.to = range.to();
     }
@@ -24,7 +26,13 @@ final class DescendingCursor extends MemtableCursor {
         if (to == null) {
             list.seekEnd(splice);
         } else {
-            list.seek(splice, 1, to, 0, to.length); // through the lane, because many scans read only one entry
+            list.seek(
+                    splice,
+                    1,
+                    lane.get(),
+                    to,
+                    0,
+                    to.length); // through the lane, because many scans read only one entry
         }
         return nodeBefore();
     }

@@ -164,7 +164,7 @@ public final class Memtable implements VersionSink {
 
     private MemtableCursor open(KeyRange range, long sequence, boolean descending) {
         return descending
-                ? new DescendingCursor(list, values, range, sequence)
+                ? new DescendingCursor(list, lane, values, range, sequence)
                 : new AscendingCursor(list, lane, values, range, sequence);
     }
 

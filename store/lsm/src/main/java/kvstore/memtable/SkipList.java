@@ -175,7 +175,7 @@ final class SkipList {
             int height = drawHeight();
             int node = fits(splice, height, key, keyOffset, keyLength)
                     ? 0
-                    : seek(splice, height, key, keyOffset, keyLength);
+                    : seek(splice, height, lane, key, keyOffset, keyLength);
             if (node == 0) {
                 insertNode(splice, height, sequence, key, keyOffset, keyLength, value);
             } else {
@@ -191,8 +191,7 @@ final class SkipList {
     /**
      * Like {@link #seek(Splice, byte[], int, int)}, but may fill only the lowest {@code levels} levels of the splice.
      */
-    int seek(Splice splice, int levels, byte[] key, int keyOffset, int keyLength) {
-        ExpressLane express = lane;
+    int seek(Splice splice, int levels, ExpressLane express, byte[] key, int keyOffset, int keyLength) {
         if (levels > express.levelsBelow()) {
             return seek(splice, key, keyOffset, keyLength);
         }
