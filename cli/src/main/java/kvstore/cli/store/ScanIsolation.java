@@ -8,8 +8,10 @@ import java.util.Deque;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.LocalStore;
 import kvstore.Reader;
 import kvstore.Snapshot;
+import kvstore.internal.Decorators;
 import kvstore.internal.ForwardingCursor;
 import kvstore.io.Closing;
 import kvstore.net.Slots;
@@ -29,6 +31,8 @@ public enum ScanIsolation {
      * collect). Keys that are equal in both existed together in between, unless a write was undone in that interval.
      */
     DOUBLE_COLLECT;
+
+    private static final int COUNT_CHUNK_KEYS = 10_000;
 
     /** Opens a cursor on a store or a snapshot. */
     @FunctionalInterface
@@ -59,6 +63,11 @@ public enum ScanIsolation {
 
     /** Returns the number of keys that a range had at one instant. */
     public long count(KeyValueStore store, KeyRange range) throws IOException {
+        if (Decorators.innermost(store) instanceof LocalStore) { // other engines may buffer a descending scan
+            try (Snapshot snapshot = store.snapshot()) {
+                return new ParallelCount(snapshot, range, COUNT_CHUNK_KEYS).count();
+            }
+        }
         if (this != SNAPSHOT) {
             return count(open(store, range, reader -> reader.scan(range)));
         }

@@ -63,7 +63,7 @@ public final class EscapeTable {
 
     /** Returns the index of the next byte that has an escape, or the length of the array. */
     @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
-    private int next(byte[] bytes, int from) {
+    public int next(byte[] bytes, int from) {
         for (int at = from; at < bytes.length; at++) {
             for (; at < bytes.length - Long.BYTES; at += Long.BYTES) {
                 long word = (long) WORD.get(bytes, at);

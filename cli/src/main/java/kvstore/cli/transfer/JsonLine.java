@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import kvstore.cli.terminal.EscapeTable;
@@ -89,6 +90,37 @@ public final class JsonLine {
      * @throws IllegalArgumentException if the line is malformed; the message gives the reason
      */
     static ImportEntry decode(byte[] line) {
+        ImportEntry plain = decodePlain(line);
+        return plain == null ? parse(line) : plain;
+    }
+
+    /** Returns the entry of a line as {@link #encode} writes it for text without escapes or a deadline, or else null. */
+    private static @Nullable ImportEntry decodePlain(byte[] line) {
+        if (!has(line, 0, KEY, KEY.length)) {
+            return null;
+        }
+        int keyEnd = STRING.next(line, KEY.length);
+        if (!has(line, keyEnd, VALUE, VALUE.length)) {
+            return null;
+        }
+        int valueStart = keyEnd + VALUE.length;
+        int valueEnd = STRING.next(line, valueStart);
+        int endBytes = END.length - 1; // the line has no line feed
+        if (line.length - valueEnd != endBytes
+                || !has(line, valueEnd, END, endBytes)
+                || !(Utf8.isAscii(line) || Utf8.decode(line).isPresent())) {
+            return null;
+        }
+        return new ImportEntry(
+                Arrays.copyOfRange(line, KEY.length, keyEnd), Arrays.copyOfRange(line, valueStart, valueEnd));
+    }
+
+    private static boolean has(byte[] line, int at, byte[] text, int length) {
+        return length <= line.length - at && Arrays.equals(line, at, at + length, text, 0, length);
+    }
+
+    /** Parses any line, several times slower than {@link #decodePlain}. */
+    static ImportEntry parse(byte[] line) {
         String text = Utf8.decode(line).orElseThrow(() -> TextFile.notUtf8("the line"));
         JsonReader reader = new JsonReader(new StringReader(text));
         reader.setStrictness(Strictness.STRICT);

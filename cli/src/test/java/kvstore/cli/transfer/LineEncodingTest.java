@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Utf8;
 import kvstore.repeat.Setting;
@@ -42,6 +43,33 @@ class LineEncodingTest {
             assertThat(new String(TabLine.encode(KEY, value, false), ISO_8859_1))
                     .as(() -> describe(value))
                     .isEqualTo("k\t" + expected + "\n");
+        }
+    }
+
+    @Test
+    void importReadsAndRejectsWhatGsonDoes() {
+        List<String> forms = List.of(
+                "{\"key\":\"k\",\"value\":\"%s\"}",
+                "{\"key\":\"%s\",\"value\":\"\"}",
+                "{\"key\":\"k\",\"value\":\"v\"}%s",
+                "{\"key\":\"k\",\"value\":\"%s",
+                "{\"key\":\"%s");
+        for (byte[] value : values()) {
+            String form = forms.get(Math.floorMod(Arrays.hashCode(value), forms.size()));
+            byte[] line = form.replace("%s", new String(value, ISO_8859_1)).getBytes(ISO_8859_1);
+
+            assertThat(outcome(JsonLine::decode, line))
+                    .as(() -> describe(line))
+                    .isEqualTo(outcome(JsonLine::parse, line));
+        }
+    }
+
+    private static String outcome(Function<byte[], ImportEntry> decoder, byte[] line) {
+        try {
+            ImportEntry entry = decoder.apply(line);
+            return Arrays.toString(entry.key()) + Arrays.toString(entry.value());
+        } catch (IllegalArgumentException e) {
+            return e.toString();
         }
     }
 
