@@ -109,6 +109,8 @@ final class BufferedTransaction implements StoreTransaction {
             writes.put(key, value);
         } else if (source.keepsTtls()) {
             writes.putKeepingTtl(key, value, ExpiringValue.KEEP);
+        } else if (snapshot instanceof Transactions.TtlAware aware && !aware.mayHaveTtls() && reads.hasKey(key)) {
+            writes.put(key, value); // a concurrent TTL conflicts with the read
         } else {
             Optional<Instant> expiry = Optional.ofNullable(find(key)).flatMap(Entry::expiry);
             if (expiry.isPresent()) {

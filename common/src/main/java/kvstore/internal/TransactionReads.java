@@ -24,6 +24,11 @@ final class TransactionReads {
         count(KeyRange.only(key), found ? 1 : 0);
     }
 
+    /** Returns whether {@link #addKey} has recorded the key. */
+    boolean hasKey(byte[] key) {
+        return counted.containsKey(KeyRange.only(key));
+    }
+
     /** Records a scan that found nothing, unless that would exceed the limit. */
     void addEmpty(KeyRange range) {
         count(range, 0);

@@ -157,6 +157,20 @@ class TypedTransactionTest {
     }
 
     @Test
+    void aMergeKeepsTheStoresFirstTtlIfItIsSetMeanwhile() {
+        map.merge("a", 10L, (before, added) -> {
+            if (attempts.incrementAndGet() == 1) {
+                map.put("a", before, MINUTE);
+            }
+            return before + added;
+        });
+
+        assertThat(map).containsEntry("a", 11L);
+        assertThat(map.timeToLive("a")).isPresent();
+        assertThat(attempts).hasValue(2);
+    }
+
+    @Test
     void aMapsMultiGetHasTheOrderOfItsArgumentWithoutAbsentKeys() {
         assertThat(map.getAll(List.of("b", "none", "a"))).containsExactly(entry("b", 2L), entry("a", 1L));
         assertThat(map.headMap("b").getAll(List.of("b", "a"))).containsExactly(entry("a", 1L));
