@@ -2,6 +2,7 @@ package kvstore.bench.store;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kvstore.Compression;
@@ -51,6 +52,11 @@ record EngineProvider(StorageEngine engine) implements SubjectProvider {
         @Override
         public byte @Nullable [] get(byte[] key) throws IOException {
             return store.get(key);
+        }
+
+        @Override
+        public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+            return store.getAll(keys);
         }
 
         @Override

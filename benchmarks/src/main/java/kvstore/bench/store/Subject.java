@@ -3,6 +3,8 @@ package kvstore.bench.store;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import kvstore.KeyValueStore;
 import kvstore.base.FileTree;
@@ -20,6 +22,15 @@ public interface Subject extends Closeable {
     void delete(byte[] key) throws IOException;
 
     byte @Nullable [] get(byte[] key) throws IOException;
+
+    /** A multi-get, or single gets if the store has none. */
+    default List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+        List<byte @Nullable []> values = new ArrayList<>(keys.size());
+        for (byte[] key : keys) {
+            values.add(get(key));
+        }
+        return values;
+    }
 
     /**
      * Scans in key order. Keys and values are materialized as arrays, as a Java application would use them.

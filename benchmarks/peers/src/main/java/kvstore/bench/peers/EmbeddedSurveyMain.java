@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import kvstore.Compression;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
@@ -32,10 +33,13 @@ import org.h2.mvstore.MVStore;
 public final class EmbeddedSurveyMain {
     private static final Settings SETTINGS = new Settings(false, 64 << 20, 256 << 20, Compression.NONE);
     private static final int RANGE_KEYS = 50;
+    private static final int BATCH_KEYS = 100;
+    private static final int ACCOUNTS = 10;
 
     private static final List<Row<Subject>> JAVA_API = List.of(
             new Row<>("put", 1, each((store, i) -> store.put(key(i), value(100)))),
             new Row<>("get", 1, each((store, i) -> require(store.get(key(i)) != null, "a key is missing"))),
+            new Row<>("multi-get of 100 keys, per key", 1, EmbeddedSurveyMain::getInBatches),
             new Row<>("scan, per key", 1, (store, count) -> require(scan(store, 0, count) == count, "too few keys")),
             new Row<>("scan of 50 keys", 10, each((store, i) -> scan(store, i, RANGE_KEYS))),
             new Row<>("put of 32 KB", 100, each((store, i) -> store.put(key(i), value(32 << 10)))),
@@ -51,6 +55,10 @@ public final class EmbeddedSurveyMain {
             new Row<>("iteration, per key", 1, (typed, count) -> require(iterate(typed.map) == count, "too few keys")),
             new Row<>("`merge`", 10, each((typed, i) -> typed.map.merge(2 * i, "x", String::concat))),
             new Row<>("`remove`", 1, each((typed, i) -> typed.map.remove(2 * i))));
+
+    private static final List<Row<Accounts>> TUPLE_KEYS = List.of(
+            new Row<>("typed transaction", 1, each((bank, i) -> bank.deposit(i / ACCOUNTS, i % ACCOUNTS))),
+            new Row<>("stream of 10 keys", ACCOUNTS, each((bank, i) -> require(bank.total(i) > 0, "no accounts"))));
 
     private static final List<Row<StateStore>> STATE_STORES = List.of(
             new Row<>("`put`", 1, each((state, i) -> state.store.put(Bytes.wrap(key(i)), value(100)))),
@@ -94,23 +102,36 @@ public final class EmbeddedSurveyMain {
                 JAVA_API);
         survey.compare("typed maps; MVStore", EmbeddedSurveyMain::storeMap, EmbeddedSurveyMain::mvMap, TYPED_MAPS);
         survey.compare(
+                "tuple keys; MVStore's transactions",
+                directory -> new Accounts.InStoreMap(ourStore(directory)),
+                directory -> new Accounts.InMvStore(mvStore(directory)),
+                TUPLE_KEYS);
+        survey.compare(
                 "Kafka Streams; its RocksDB store",
                 directory -> new StateStore(new StateStoreLoad(true, directory).open(directory)),
                 directory -> new StateStore(new StateStoreLoad(false, directory).open(directory)),
                 STATE_STORES);
     }
 
+    private static KeyValueStore ourStore(Path directory) throws IOException {
+        return StorageEngine.named(TransactionsMain.OURS).open(directory, SETTINGS.storeOptions());
+    }
+
     private static TypedMap storeMap(Path directory) throws IOException {
-        KeyValueStore store = StorageEngine.named(TransactionsMain.OURS).open(directory, SETTINGS.storeOptions());
+        KeyValueStore store = ourStore(directory);
         StoreMap<Long, String> map = StoreMap.of(store, Codec.longs(), Codec.strings());
         return new TypedMap(map, key -> Objects.requireNonNull(map.floorKey(key)), store);
     }
 
-    private static TypedMap mvMap(Path directory) {
-        MVStore store = new MVStore.Builder()
+    private static MVStore mvStore(Path directory) {
+        return new MVStore.Builder()
                 .fileName(directory.resolve("store.mv").toString())
                 .cacheSize((int) (SETTINGS.cacheBytes() >> 20))
                 .open();
+    }
+
+    private static TypedMap mvMap(Path directory) {
+        MVStore store = mvStore(directory);
         MVMap<Long, String> map = store.openMap("entries");
         return new TypedMap(map, map::floorKey, store::close);
     }
@@ -123,6 +144,16 @@ public final class EmbeddedSurveyMain {
                 step.run(target, order.permuted(i));
             }
         };
+    }
+
+    private static void getInBatches(Subject store, int count) throws IOException {
+        Keys order = new Keys(count, ThreadLocalRandom.current().nextLong());
+        for (int first = 0; first < count; first += BATCH_KEYS) {
+            List<byte[]> keys = IntStream.range(first, Math.min(count, first + BATCH_KEYS))
+                    .mapToObj(i -> key(order.permuted(i)))
+                    .toList();
+            require(!store.getAll(keys).contains(null), "a key is missing");
+        }
     }
 
     private static long scan(Subject store, long first, int limit) throws IOException {

@@ -2,6 +2,7 @@ package kvstore.bench.peers;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import kvstore.Compression;
 import kvstore.TableOptions;
 import kvstore.bench.store.Subject;
@@ -156,6 +157,15 @@ public class RocksDb implements SubjectProvider {
         public byte @Nullable [] get(byte[] key) throws IOException {
             try {
                 return db.get(key);
+            } catch (RocksDBException e) {
+                throw new IOException(e);
+            }
+        }
+
+        @Override
+        public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+            try {
+                return db.multiGetAsList(keys);
             } catch (RocksDBException e) {
                 throw new IOException(e);
             }
