@@ -33,7 +33,8 @@ class DataBeyondHeapIT {
     @Test
     void keysInRandomOrderAreWrittenAndReadInASmallHeap(@TempDir Path directory) throws IOException {
         long keys = Sample.of(5, 20, 200) * ((long) HEAP_MEBIBYTES << 20) / VALUE_BYTES;
-        List<String> command = new ArrayList<>(ChildProcess.java(Load.class, directory.toString(), Long.toString(keys)));
+        List<String> command =
+                new ArrayList<>(ChildProcess.java(Load.class, directory.toString(), Long.toString(keys)));
         command.replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx" + HEAP_MEBIBYTES + "m" : word);
         command.add(1, "-XX:+ExitOnOutOfMemoryError"); // a compaction would otherwise be retried unnoticed
 
