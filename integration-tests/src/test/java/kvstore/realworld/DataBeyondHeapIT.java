@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An embedded store with default sizes holds many times its heap: 200 times in a soak run. */
+/** An embedded store with default sizes holds many times its heap: 200 times with {@code -Dkvstore.soak=true}. */
 @LongTest
 @Timeout(3_700)
 class DataBeyondHeapIT {
