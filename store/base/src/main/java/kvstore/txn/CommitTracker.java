@@ -43,6 +43,9 @@ public final class CommitTracker {
     /** The reads of the registered transactions that no write has conflicted with. Guarded by this. */
     private final IntervalTree<IndexedRead> index = new IntervalTree<>();
 
+    /** A transaction that registered alone. It enters the index only if a write must be checked. Guarded by this. */
+    private @Nullable Commit unindexed;
+
     /** Whether {@link #registered} is empty, readable without the monitor. */
     private volatile boolean empty = true;
 
@@ -62,10 +65,10 @@ public final class CommitTracker {
     /** Registers a read set under a unique identifier. The caller must close the result. */
     public synchronized Commit register(Object id, ReadSet reads) {
         Commit commit = new Commit(id, reads);
-        for (int i = 0; i < commit.size(); i++) {
-            if (!commit.range(i).isEmpty()) {
-                commit.indexed.add(index.add(commit.range(i), new IndexedRead(commit, i)));
-            }
+        if (registered.isEmpty()) {
+            unindexed = commit;
+        } else {
+            commit.enterIndex();
         }
         registered.put(id, commit);
         empty = false;
@@ -111,6 +114,10 @@ public final class CommitTracker {
     }
 
     private synchronized void written(KeyRange keys) {
+        if (unindexed != null) {
+            unindexed.enterIndex();
+            unindexed = null;
+        }
         for (IndexedRead found = index.findOverlapping(keys); found != null; found = index.findOverlapping(keys)) {
             found.commit.conflict = new Conflict(found.read, keys);
             found.commit.leaveIndex();
@@ -212,8 +219,19 @@ public final class CommitTracker {
         public void close() {
             synchronized (CommitTracker.this) {
                 leaveIndex();
+                if (equals(unindexed)) {
+                    unindexed = null;
+                }
                 if (registered.remove(id, this) && registered.isEmpty()) {
                     empty = true;
+                }
+            }
+        }
+
+        private void enterIndex() {
+            for (int i = 0; i < size(); i++) {
+                if (!range(i).isEmpty()) {
+                    indexed.add(index.add(range(i), new IndexedRead(this, i)));
                 }
             }
         }
