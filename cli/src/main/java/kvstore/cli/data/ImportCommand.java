@@ -131,6 +131,7 @@ public final class ImportCommand extends Subcommand {
                 ProgressDisplay progress = new ProgressDisplay(context, "import", size)) {
             importer = new Importer(store, progress);
             imported = importer.run(entries);
+            importer.flushIfLarge();
         }
         context.note("kv: imported " + imported + (imported == 1 ? " entry" : " entries"));
         importer.repeatedKeys().ifPresent(remark -> context.note("kv: " + remark));

@@ -13,6 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
+import kvstore.internal.Decorators;
+import kvstore.internal.OptionalFlush;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class Importer {
     private static final int BATCH_ENTRIES = 1000;
     private static final long BATCH_BYTES = 1 << 20;
+
+    /** Replaying a shorter log takes a small part of a command's start. */
+    private static final long FLUSHED_BYTES = 4 << 20;
 
     static final String NOTHING = "nothing was imported";
 
@@ -87,6 +92,20 @@ public final class Importer {
         } catch (IOException e) {
             throw new IOException(
                     "the import failed near line " + failedLine(entries) + ": " + e.getMessage() + "; " + summary(), e);
+        }
+    }
+
+    /** Flushes a local store after a large import, so that the next commands need not replay its log. */
+    public void flushIfLarge() throws IOException {
+        if (!(Decorators.innermost(store) instanceof OptionalFlush engine)
+                || store.picture().log().bytes() < FLUSHED_BYTES) {
+            return;
+        }
+        store.sync(); // so that the message below is true
+        try {
+            engine.flushBeyond(FLUSHED_BYTES);
+        } catch (IOException e) {
+            throw new IOException("all entries are imported, but the flush after them failed: " + e.getMessage(), e);
         }
     }
 

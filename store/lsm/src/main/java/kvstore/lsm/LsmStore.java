@@ -29,6 +29,7 @@ import kvstore.directory.GuardedDirectory;
 import kvstore.explain.Trace;
 import kvstore.files.CheckpointDirectory;
 import kvstore.internal.ExpiryClock;
+import kvstore.internal.OptionalFlush;
 import kvstore.internal.RangeDeletes;
 import kvstore.internal.ResourcePool;
 import kvstore.internal.TransactionCounters;
@@ -47,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @see kvstore.simple.lsm.SimpleLsm the simple version, to read first
  */
-public final class LsmStore implements LocalStore, ExpiryClock, RangeDeletes.Tombstones, TransactionCounters.Owner {
+public final class LsmStore
+        implements LocalStore, ExpiryClock, OptionalFlush, RangeDeletes.Tombstones, TransactionCounters.Owner {
     private final DataDirectory directory;
     private final StoreOptions options;
     private final TableLayout layout;
@@ -352,6 +354,11 @@ public final class LsmStore implements LocalStore, ExpiryClock, RangeDeletes.Tom
     @Override
     public void flush() throws IOException {
         writes.flush();
+    }
+
+    @Override
+    public void flushBeyond(long bytes) throws IOException {
+        writes.flushBeyond(bytes);
     }
 
     @Override
