@@ -10,7 +10,6 @@ import java.util.function.LongPredicate;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.io.internal.BackgroundThreads;
-import kvstore.io.internal.Uninterruptible;
 import kvstore.lsm.TableHandle;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,7 @@ final class Subcompactions {
         startHelpers(Math.min(threads, ranges.size()) - 1);
         mergeRanges();
         synchronized (this) {
-            Uninterruptible.waitUntil(this, () -> ended == taken);
+            awaitHelpers();
             try {
                 throwFailure();
                 List<TableHandle> all = new ArrayList<>();
@@ -81,6 +80,21 @@ final class Subcompactions {
             }
         } catch (OutOfMemoryError e) {
             // No thread can be created, so the caller merges the remaining ranges itself.
+        }
+    }
+
+    /** Allocates nothing: after an {@code OutOfMemoryError} here, a helper could write tables into a closed store. */
+    private synchronized void awaitHelpers() {
+        boolean interrupted = false;
+        while (ended < taken) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
