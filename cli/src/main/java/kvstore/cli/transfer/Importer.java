@@ -6,11 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.internal.Decorators;
@@ -20,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes entries to a store in batches, in file order, so that a crash leaves a prefix of the file. Malformed input
  * stops the import after all earlier entries have been written.
- *
- * <p>A second thread writes each batch while the next one is parsed. Only one batch is in flight, so none is written after
- * a failure.
  */
 public final class Importer {
     private static final int BATCH_ENTRIES = 1000;
@@ -40,12 +32,6 @@ public final class Importer {
     private long batchBytes;
     private long imported;
     private long expired;
-
-    /** The write in flight, which completes with its number of entries. */
-    private CompletableFuture<Integer> writing = CompletableFuture.completedFuture(0);
-
-    /** The line near which the write in flight ends. */
-    private long writingLine;
 
     public Importer(KeyValueStore store, Progress progress) {
         this.store = store;
@@ -74,24 +60,23 @@ public final class Importer {
      * @throws IOException if the store or the file fails; the message has the same details
      */
     public long run(EntrySource entries) throws IOException {
-        try (ExecutorService writer = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().name("kv-import").factory())) {
-            for (ImportEntry entry = read(entries, writer); entry != null; entry = read(entries, writer)) {
-                add(entry, entries, writer);
+        try {
+            for (ImportEntry entry = read(entries); entry != null; entry = read(entries)) {
+                add(entry);
                 if (batch.size() >= BATCH_ENTRIES || batchBytes >= BATCH_BYTES) {
-                    startBatch(entries, writer);
+                    writeBatch();
                     progress.at(imported, entries.bytesRead());
                 }
             }
-            startBatch(entries, writer);
-            awaitBatch();
+            writeBatch();
             progress.at(imported, entries.bytesRead());
             return imported;
         } catch (IllegalArgumentException e) {
-            throw refusal(failedLine(entries), e, summary());
+            throw refusal(entries, e, summary());
         } catch (IOException e) {
             throw new IOException(
-                    "the import failed near line " + failedLine(entries) + ": " + e.getMessage() + "; " + summary(), e);
+                    "the import failed near line " + entries.lineNumber() + ": " + e.getMessage() + "; " + summary(),
+                    e);
         }
     }
 
@@ -109,10 +94,6 @@ public final class Importer {
         }
     }
 
-    private long failedLine(EntrySource entries) {
-        return writing.isCompletedExceptionally() ? writingLine : entries.lineNumber();
-    }
-
     /** Returns the number of entries that were skipped because their deadline had passed. */
     public long expired() {
         return expired;
@@ -125,25 +106,21 @@ public final class Importer {
 
     /** Adds the line number and the import summary to a parse error. */
     static IllegalArgumentException refusal(EntrySource entries, IllegalArgumentException cause, String summary) {
-        return refusal(entries.lineNumber(), cause, summary);
-    }
-
-    private static IllegalArgumentException refusal(long line, IllegalArgumentException cause, String summary) {
-        return new IllegalArgumentException("line " + line + ": " + cause.getMessage() + "; " + summary, cause);
+        return new IllegalArgumentException(
+                "line " + entries.lineNumber() + ": " + cause.getMessage() + "; " + summary, cause);
     }
 
     /** Reads the next entry. On failure, first writes the pending batch, whose entries are valid. */
-    private @Nullable ImportEntry read(EntrySource entries, Executor writer) throws IOException {
+    private @Nullable ImportEntry read(EntrySource entries) throws IOException {
         try {
             return entries.next();
         } catch (IOException | IllegalArgumentException | OutOfMemoryError e) {
-            startBatch(entries, writer);
-            awaitBatch();
+            writeBatch();
             throw e;
         }
     }
 
-    private void add(ImportEntry entry, EntrySource entries, Executor writer) throws IOException {
+    private void add(ImportEntry entry) throws IOException {
         if (entry.deadline()
                 .filter(deadline -> deadline.isBefore(Instant.now()))
                 .isPresent()) {
@@ -152,51 +129,14 @@ public final class Importer {
         }
         long bytes = (long) entry.key().length + entry.value().length;
         if (batch.size() > 0 && batchBytes + bytes > BATCH_BYTES) {
-            startBatch(entries, writer);
+            writeBatch();
         }
         batch.add(entry);
         repeated.add(entry.key());
         batchBytes += bytes;
     }
 
-    private void startBatch(EntrySource entries, Executor writer) throws IOException {
-        WriteBatch write = encodedBatch();
-        int count = batch.size();
-        boolean isLarge = batchBytes > BATCH_BYTES;
-        awaitBatch();
-        writingLine = entries.lineNumber();
-        writing = CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        store.write(write);
-                        return count;
-                    } catch (IOException e) {
-                        throw new CompletionException(e);
-                    }
-                },
-                writer);
-        batch.clear();
-        batchBytes = 0;
-        if (isLarge) {
-            awaitBatch(); // the heap need not hold two large values
-        }
-    }
-
-    private void awaitBatch() throws IOException {
-        try {
-            imported += writing.join();
-            writing = CompletableFuture.completedFuture(0);
-        } catch (CompletionException e) {
-            switch (e.getCause()) {
-                case IOException failure -> throw failure;
-                case RuntimeException failure -> throw failure;
-                case Error failure -> throw failure;
-                case null, default -> throw e;
-            }
-        }
-    }
-
-    private WriteBatch encodedBatch() {
+    private void writeBatch() throws IOException {
         WriteBatch write = new WriteBatch();
         for (ImportEntry entry : batch) {
             Optional<Duration> left = entry.timeToLive();
@@ -209,7 +149,10 @@ public final class Importer {
                 write.put(entry.key(), entry.value());
             }
         }
-        return write;
+        store.write(write);
+        imported += batch.size();
+        batch.clear();
+        batchBytes = 0;
     }
 
     private String summary() {
