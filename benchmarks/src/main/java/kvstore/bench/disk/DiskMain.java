@@ -57,8 +57,8 @@ public final class DiskMain implements Callable<Integer> {
             names = "--parts",
             paramLabel = "PART",
             split = ",",
-            description = "Some of ${COMPLETION-CANDIDATES}. Default: all but SORTED.")
-    List<Part> parts = List.of(Part.MIXED, Part.PACED, Part.QUEUE, Part.LARGE, Part.INDEXES);
+            description = "Some of ${COMPLETION-CANDIDATES}. Default: all but PACED and SORTED.")
+    List<Part> parts = List.of(Part.MIXED, Part.QUEUE, Part.LARGE, Part.INDEXES);
 
     @Option(
             names = "--size",
