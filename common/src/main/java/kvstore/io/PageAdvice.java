@@ -41,8 +41,8 @@ final class PageAdvice {
                     .find("madvise")
                     .map(function -> linker.downcallHandle(function, type))
                     .orElse(null);
-        } catch (UnsupportedOperationException noLinker) {
-            return null;
+        } catch (UnsupportedOperationException | LinkageError | OutOfMemoryError unavailable) {
+            return null; // if the initialization of this class failed, so would every later read from disk
         }
     }
 
