@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import kvstore.KeyRange;
 import kvstore.base.FlightRecording;
 import kvstore.clock.ReadTime;
 import kvstore.compaction.Compaction;
@@ -114,17 +115,24 @@ final class CompactionJob {
 
     private List<TableHandle> write(LevelSet inputs) throws IOException {
         MergeParallelism parallelism = tables.parallelism();
+        List<KeyRange> ranges = parallelism.ranges(compaction);
+        int threads = ranges.size() == 1
+                ? 1
+                : parallelism.threads(
+                        compaction,
+                        MergeParallelism.largestBlockBytes(compaction, inputs),
+                        Runtime.getRuntime().maxMemory());
         ReadTime now = tables.now();
         try {
             return new Subcompactions(
-                            parallelism.ranges(compaction),
+                            ranges,
                             (range, givesUpAfter) -> new Merge(
                                             compaction, tables.files(), tables.keyFilter(), now, givesUpAfter)
                                     .run(inputs, range),
                             tables.files(),
                             compaction.inputBytes(),
                             this::givesUpAt)
-                    .run(parallelism.threads(compaction, Runtime.getRuntime().maxMemory()));
+                    .run(threads);
         } finally {
             tables.counters().progress(0);
         }

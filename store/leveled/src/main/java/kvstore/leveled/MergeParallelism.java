@@ -1,9 +1,12 @@
 package kvstore.leveled;
 
+import java.io.IOException;
 import java.util.List;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
 import kvstore.compaction.Compaction;
+import kvstore.compaction.TableInfo;
+import kvstore.table.BlockTable;
 
 /**
  * Chooses the key ranges and the number of threads for a store's {@link Subcompactions}. Above one thread, the ranges,
@@ -32,9 +35,21 @@ record MergeParallelism(int maxThreads, long minRangeBytes, long writerBytes) {
         return maxThreads == 1 ? List.of(KeyRange.all()) : compaction.split(minRangeBytes);
     }
 
+    /** Returns the size of the largest block of the inputs. An average would hide a few large values among small ones. */
+    static long largestBlockBytes(Compaction compaction, LevelSet inputs) throws IOException {
+        long largest = 0;
+        for (TableInfo input : compaction.inputs()) {
+            long bytes = inputs.handle(input).table() instanceof BlockTable table
+                    ? table.largestBlockBytes()
+                    : input.bytes(); // the first table format has no blocks, and may consist of one value
+            largest = Math.max(largest, bytes);
+        }
+        return largest;
+    }
+
     /** Returns the number of threads that fit into the heap. Each needs a writer, and two buffers for each input run. */
-    int threads(Compaction compaction, long heapBytes) {
-        long runBytes = 2 * Math.max(READAHEAD_BYTES, compaction.inputBytes() / compaction.inputEntries());
+    int threads(Compaction compaction, long largestBlockBytes, long heapBytes) {
+        long runBytes = 2 * Math.max(READAHEAD_BYTES, largestBlockBytes);
         long threadBytes = writerBytes + compaction.runs().size() * runBytes;
         return (int) Math.min(maxThreads, 1 + heapBytes / HEAP_SHARE / threadBytes);
     }

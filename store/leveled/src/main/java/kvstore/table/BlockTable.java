@@ -244,6 +244,28 @@ public final class BlockTable implements SortedTable {
         return DeadlineSample.median(file, partitions.root(), properties.blocks);
     }
 
+    /** Returns the uncompressed size of the block that is largest on disk. Reads the whole index, past the cache. */
+    public int largestBlockBytes() throws IOException {
+        TableRoot root = partitions.root();
+        int largest = 0;
+        long end = 0;
+        for (int partition = 0; partition < root.partitions(); partition++) {
+            BlockIndex index = root.partition(file, partition).index();
+            for (int block = 0; block < index.blocks(); block++) {
+                if (index.storedBytes(block) > largest) {
+                    largest = index.storedBytes(block);
+                    end = index.offset(block) + largest;
+                }
+            }
+        }
+        if (largest == 0) {
+            return 0;
+        }
+        byte[] trailer = new byte[TableFormat.TRAILER_BYTES]; // unverified, so the result is only an estimate
+        file.readUnchecked(end - trailer.length, trailer, 0, trailer.length);
+        return Math.max(largest, LittleEndian.getInt(trailer, TableFormat.TRAILER_RAW_BYTES));
+    }
+
     /** Returns the number of tombstones. */
     public long tombstones() {
         return properties.tombstones;

@@ -34,6 +34,7 @@ import kvstore.io.sim.CrashState;
 import kvstore.io.sim.DiskHistory;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.lsm.TableHandle;
 import kvstore.repeat.Sample;
 import kvstore.watch.StorePicture.TablePart;
 import org.junit.jupiter.api.BeforeEach;
@@ -214,9 +215,34 @@ class SubcompactionsTest {
         Compaction plan = Compaction.inPlace(Levels.of(List.of(table)), table, Settings.forMemtable(1 << 20), "");
         MergeParallelism parallelism = new MergeParallelism(8, 1, 3 << 20);
 
-        assertThat(parallelism.threads(plan, 32 << 20)).isEqualTo(1);
-        assertThat(parallelism.threads(plan, 128 << 20)).isEqualTo(3);
-        assertThat(parallelism.threads(plan, 1 << 30)).isEqualTo(8);
+        assertThat(parallelism.threads(plan, 4096, 32 << 20)).isEqualTo(1);
+        assertThat(parallelism.threads(plan, 4096, 128 << 20)).isEqualTo(3);
+        assertThat(parallelism.threads(plan, 4096, 1 << 30)).isEqualTo(8);
+        assertThat(parallelism.threads(plan, 60 << 20, 1 << 30)).isEqualTo(1);
+    }
+
+    @Test
+    void oneLargeValueAmongSmallOnesCountsWithItsUncompressedSize() throws IOException {
+        int largeBytes = 1 << 20;
+        StoreOptions compressing = options(filled).withTables(TableOptions.DEFAULTS.withCompression(Compression.LZ4));
+        try (DataDirectory directory = DataDirectory.open(DIRECTORY, LeveledEngine.NAME, filled, _ -> {})) {
+            TableHandle written = new TableFiles(directory, compressing, new LevelCounters()).write(1, KEYS, writer -> {
+                for (int i = 0; i < KEYS; i++) {
+                    byte[] key = key(i).getBytes(UTF_8);
+                    byte[] value = new byte[i == KEYS / 2 ? largeBytes : 100];
+                    writer.add(key, 0, key.length, value, 0, value.length);
+                }
+            });
+            try (var _ = written.table()) {
+                TableInfo table = LevelSet.info(written, 1, 0, false);
+                Levels levels = Levels.of(List.of(table));
+                LevelSet inputs = new LevelSet(levels, Map.of(written.number(), written), 0);
+                Compaction plan = Compaction.inPlace(levels, table, Settings.forMemtable(1 << 20), "");
+
+                assertThat(MergeParallelism.largestBlockBytes(plan, inputs))
+                        .isBetween(1L * largeBytes, 2L * largeBytes);
+            }
+        }
     }
 
     /** Returns a filter that blocks each thread at its first key, until this many threads are merging. */
