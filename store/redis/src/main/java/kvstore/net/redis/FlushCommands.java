@@ -56,14 +56,19 @@ final class FlushCommands {
         StoreService service = session.access().shared().service();
         Caller caller = session.access().caller();
         FlushGate gate = session.access().shared().gate();
-        return new Action.Slow(() -> service.clear().thenCompose(isCleared -> {
+        ScanReadAhead readAhead = session.access().shared().readAhead();
+        return new Action.Slow(() -> flush(service, gate, caller, name).whenComplete((_, _) -> readAhead.markStale()));
+    }
+
+    private CompletableFuture<Answer> flush(StoreService service, FlushGate gate, Caller caller, String name) {
+        return service.clear().thenCompose(isCleared -> {
             if (isCleared) {
                 Audit.act(caller, name, "deleted all keys");
                 return CompletableFuture.completedFuture(Answer.OK);
             }
             return gate.exclusively(() -> service.scanSnapshot(KeyRange.all())
                     .thenApplyAsync(snapshot -> new Flush(service, caller, name).run(snapshot), workers));
-        }));
+        });
     }
 
     /** One execution of the command. */

@@ -281,6 +281,7 @@ final class OptimisticBatch {
     }
 
     private void written(Write write, Reply reply, TentativeResults decisions) {
+        shared.readAhead().markStale();
         int refused = reply.getWritten().getRefusedCondition();
         if (refused > 0) {
             retry(key(refused, write), decisions);

@@ -19,6 +19,7 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,7 @@ public final class RedisServer implements Closeable {
             ClientMemory memory,
             ContendedKeys contended,
             FlushGate gate,
+            ScanReadAhead readAhead,
             Executor readers,
             Claim claim) {
         Shared as(Caller caller) {
@@ -90,12 +92,14 @@ public final class RedisServer implements Closeable {
                     memory,
                     contended,
                     gate,
+                    readAhead,
                     readers,
                     caller.claim());
         }
 
         Shared with(StoreService other) {
-            return new Shared(other, detached, interpreter, info, leases, memory, contended, gate, readers, claim);
+            return new Shared(
+                    other, detached, interpreter, info, leases, memory, contended, gate, readAhead, readers, claim);
         }
 
         long maxReplyBytes() {
@@ -133,6 +137,7 @@ public final class RedisServer implements Closeable {
                 new ClientMemory(budget.limit() / 2),
                 new ContendedKeys(isSingleServer),
                 new FlushGate(),
+                new ScanReadAhead(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run)),
                 readers,
                 Claim.UNCHECKED);
         this.loops =

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
@@ -20,7 +19,10 @@ import kvstore.net.link.Lease;
 import kvstore.net.redis.Command.Keys;
 import org.jspecify.annotations.Nullable;
 
-/** {@code KEYS}, {@code SCAN} and {@code DBSIZE}. Each iterates over a snapshot on a worker thread, because it may have to skip any number of deleted keys. */
+/**
+ * {@code KEYS}, {@code SCAN} and {@code DBSIZE}. Each iterates over a snapshot on a worker thread, because it may have
+ * to skip any number of deleted keys.
+ */
 final class ScanCommands {
     private static final Set<String> FLAGS = Set.of(Command.READS, Command.ALONE);
 
@@ -32,8 +34,6 @@ final class ScanCommands {
 
     private final Executor workers;
     private final ScanPositions positions = new ScanPositions();
-    private final ScanReadAhead readAhead =
-            new ScanReadAhead(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
     private final boolean readsAhead;
 
     /** @param readsAhead whether all scans of the store start on this server; see {@link ScanReadAhead} */
@@ -164,18 +164,20 @@ final class ScanCommands {
             return Action.answer(page(0, List.of()));
         }
         RedisServer.Shared shared = session.access().shared();
-        Scan scan = new Scan(pattern, count, shared.claim());
+        Scan scan = new Scan(pattern, count, shared.claim(), shared.readAhead());
         return new Action.Slow(() -> page(shared, scan, position));
     }
 
-    /** The arguments of a {@code SCAN}, and its user. */
-    private record Scan(GlobPattern pattern, long count, Claim claim) {
+    /** The arguments of a {@code SCAN}, its user, and the keys that its server has read ahead. */
+    private record Scan(GlobPattern pattern, long count, Claim claim, ScanReadAhead readAhead) {
         ScanReadAhead.Page pageAt(long position) {
             return new ScanReadAhead.Page(position, pattern.prefix(), claim);
         }
     }
 
     private CompletableFuture<Answer> page(RedisServer.Shared shared, Scan scan, long position) {
+        ScanReadAhead readAhead = scan.readAhead;
+        boolean hasWriters = readAhead.discardIfStale();
         if (position == 0) {
             readAhead.discard();
         }
@@ -184,7 +186,7 @@ final class ScanCommands {
             return CompletableFuture.completedFuture(page(scan, known));
         }
         // Growing with the keys that were used limits the waste if scans are abandoned, or start all the time.
-        long ahead = !readsAhead || position == 0
+        long ahead = !readsAhead || hasWriters || position == 0
                 ? 0
                 : READ_AHEAD_GROWTH * (Math.min(scan.count, Integer.MAX_VALUE) + (known == null ? 0 : known.used()));
         long generation = readAhead.generation();
@@ -206,7 +208,7 @@ final class ScanCommands {
             return page(0, found);
         }
         long next = positions.at(known.keys().get(count).toByteArray());
-        readAhead.put(scan.pageAt(next), known.after(count));
+        scan.readAhead.put(scan.pageAt(next), known.after(count));
         return page(next, found);
     }
 
@@ -255,7 +257,7 @@ final class ScanCommands {
                 if (i == scan.count || isFull) {
                     long next = positions.at(cursor.key());
                     if (ahead > 0 && scan.count * KEY_OVERHEAD_BYTES < ScanReadAhead.MAX_BYTES / 2) {
-                        readAhead.put(scan.pageAt(next), keysFrom(cursor, ahead, generation));
+                        scan.readAhead.put(scan.pageAt(next), keysFrom(cursor, ahead, generation));
                     }
                     return page(next, found);
                 }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * cursors, so the start of any scan begins a new <i>generation</i>, and only keys that were read in it are used. Every
  * running scan has then started before their snapshot. This does not hold if a scan can start on another server.
  *
+ * <p>Redis also never returns a key that was deleted before the page was requested. So a write through this server ends
+ * the generation too.
+ *
  * <p><b>Threads.</b> Thread-safe.
  */
 final class ScanReadAhead {
@@ -49,6 +52,9 @@ final class ScanReadAhead {
     private long generation;
     private boolean isDiscardDue;
 
+    /** Set without the lock, so that writers do not contend. */
+    private volatile boolean isStale;
+
     /** @param later runs a task a second later */
     ScanReadAhead(Executor later) {
         this.later = later;
@@ -62,6 +68,23 @@ final class ScanReadAhead {
     synchronized void discard() {
         generation++;
         pages.clear();
+    }
+
+    /** Call after a write may have been applied, and before its reply. */
+    void markStale() {
+        if (!isStale) {
+            isStale = true;
+        }
+    }
+
+    /** Begins a new generation if there was a write since the last call, and returns whether it did. */
+    synchronized boolean discardIfStale() {
+        if (!isStale) {
+            return false;
+        }
+        isStale = false;
+        discard();
+        return true;
     }
 
     synchronized @Nullable Keys take(Page page) {

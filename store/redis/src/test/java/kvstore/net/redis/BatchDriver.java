@@ -95,6 +95,7 @@ final class BatchDriver implements StoreService, Closeable {
                 new ClientMemory(Long.MAX_VALUE),
                 new ContendedKeys(true),
                 new FlushGate(),
+                new ScanReadAhead(Runnable::run),
                 Runnable::run,
                 Claim.UNCHECKED);
     }

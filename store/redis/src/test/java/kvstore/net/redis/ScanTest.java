@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scans that resume on another server with the same data, which to a client is the same as a restart. */
 @Timeout(300)
@@ -93,12 +94,23 @@ class ScanTest {
     void scanNeverUsesKeysThatWereReadBeforeItsStart() throws IOException {
         String second = cursorOf(client.ask("SCAN 0"));
         String third = cursorOf(client.ask("SCAN " + second));
-        client.ask("DEL key:125");
-        client.ask("SET key:1250 1");
+        other.ask("DEL key:125");
+        other.ask("SET key:1250 1");
 
         assertThat(cursorOf(client.ask("SCAN 0 COUNT 20"))).isEqualTo(third);
 
         assertThat(client.ask("SCAN " + third)).contains("key:1250").doesNotContain("key:125 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DEL key:125", "RENAME key:125 key:1250", "PEXPIREAT key:125 1", "FLUSHDB"})
+    void pageNeverHasAKeyThatAnEarlierCommandDeleted(String deletion) throws IOException {
+        String second = cursorOf(client.ask("SCAN 0"));
+        String third = cursorOf(client.ask("SCAN " + second));
+
+        client.ask(deletion);
+
+        assertThat(client.ask("SCAN " + third)).startsWith("*2").doesNotContain("key:125 ");
     }
 
     @Test
