@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kvstore.KeyValueStore;
@@ -31,6 +32,7 @@ import kvstore.net.KvServer;
 import kvstore.net.ServedStore;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Features;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
@@ -66,6 +68,7 @@ class RemoteScriptsTest {
     private volatile Reason failure = Reason.DENIED;
 
     private volatile boolean hasSnapshots = true;
+    private volatile UnaryOperator<HelloReply.Builder> handshake = UnaryOperator.identity();
 
     @BeforeEach
     void serve() throws IOException {
@@ -92,6 +95,20 @@ class RemoteScriptsTest {
         assertThat(run.output()).isEqualTo(lines(50, _ -> "✅ OK") + lines(50, i -> "📦 " + i));
         assertThat(writes).hasValue(1);
         assertThat(snapshots).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void linesShareRequestsToAClusterOnlyIfItHasNoShards(boolean isUnsharded) {
+        handshake = reply ->
+                reply.setEngine("cluster").addAllFeatures(isUnsharded ? List.of(Features.UNSHARDED) : List.of());
+
+        assertThat(run.input(lines(10, i -> "PUT k" + i + " v") + lines(10, i -> "GET k" + i))
+                        .kv())
+                .isZero();
+
+        assertThat(writes).hasValue(isUnsharded ? 1 : 10);
+        assertThat(snapshots).hasValue(isUnsharded ? 1 : 0);
     }
 
     @Test
@@ -235,7 +252,8 @@ class RemoteScriptsTest {
     private final class FaultyService implements StoreService {
         @Override
         public CompletableFuture<HelloReply> hello(HelloRequest request) {
-            return service.hello(request);
+            return service.hello(request)
+                    .thenApply(reply -> handshake.apply(reply.toBuilder()).build());
         }
 
         @Override

@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
  * Consecutive lines of a script that share a request to a server: writes as one atomic batch, or reads from one snapshot.
  *
  * <p>A batch takes effect at one instant, and ends before the next line starts. So no client can observe the lines out of
- * order, whatever the shards and retries. Pipelined single requests would guarantee that only for the writes of one key.
+ * order, whatever the retries. A cluster would guarantee that only for the pipelined writes of one key.
+ *
+ * <p>Not for sharded stores: a shard without a quorum would fail the lines of all others, and a snapshot would pause other
+ * clients' writes.
  */
 final class LineBatch {
     private static final int MAX_LINES = 1000;
 
-    /** Fewer lines run separately, because a snapshot or a commit across shards takes several round trips itself. */
+    /** Fewer lines run separately, because a snapshot takes several round trips itself. */
     private static final int MIN_LINES = 8;
 
     /** The sizes of values are unknown in advance, so the heap must hold the largest ones, and a copy of each. */
@@ -45,7 +48,7 @@ final class LineBatch {
         void accept(int index, byte @Nullable [] value) throws IOException;
     }
 
-    /** @param store its batches and snapshots must be atomic for any keys */
+    /** @param store must have no shards */
     LineBatch(KeyValueStore store) {
         this.store = store;
     }

@@ -73,7 +73,9 @@ public final class ShellCommand implements Callable<Integer> {
     }
 
     private @Nullable KeyValueStore remote(SessionStore store) throws IOException {
-        return flags.server().isPresent() && store.existing() instanceof ShardedBatches remote ? remote.atomic() : null;
+        return flags.server().isPresent() && store.existing() instanceof ShardedBatches remote
+                ? remote.unsharded()
+                : null;
     }
 
     private KeyValueStore stoppable(StopRequest stop) throws IOException {

@@ -43,9 +43,12 @@ public final class ShardedBatches extends TransparentStore {
         return mayHaveEtcd;
     }
 
-    /** Returns the wrapped store, if its batches and snapshots are atomic for any keys. */
-    public @Nullable KeyValueStore atomic() {
-        return store instanceof KvClient ? store : null;
+    /** Returns the wrapped store, if it is known to have no shards. */
+    public @Nullable KeyValueStore unsharded() {
+        return store instanceof KvClient client
+                        && (!client.engine().equals("cluster") || client.hasFeature(Features.UNSHARDED))
+                ? store
+                : null;
     }
 
     @Override

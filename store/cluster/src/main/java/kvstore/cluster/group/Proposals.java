@@ -44,8 +44,10 @@ import org.slf4j.LoggerFactory;
 final class Proposals {
     private static final Logger LOG = LoggerFactory.getLogger(Proposals.class);
 
-    /** Queue size above which writes are rejected; their senders retry. Forwarded writes never wait for the memory
-     * budget, so this is what makes their memory independent of the number of nodes. */
+    /**
+     * Queue size above which writes are rejected; their senders retry. Forwarded writes never wait for the memory
+     * budget, so this is what makes their memory independent of the number of nodes.
+     */
     private static final long MAX_WAITING_BYTES = Math.clamp(MemoryBudget.OF_PROCESS.limit(), 8L << 20, 64L << 20);
 
     private static final int MAX_PIPELINED_ENTRIES = 32;

@@ -39,6 +39,7 @@ import kvstore.net.Slots;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Features;
 import kvstore.net.link.SnapshotGets;
 import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Failure.Reason;
@@ -116,7 +117,10 @@ final class ClusterService implements StoreService, Closeable {
         return groups.first()
                 .service()
                 .hello(isNew ? request.toBuilder().clearClient().build() : request)
-                .thenApply(reply -> reply.toBuilder().setCluster(cluster).build());
+                .thenApply(reply -> reply.toBuilder()
+                        .setCluster(cluster)
+                        .addAllFeatures(isSharded() ? List.of() : List.of(Features.UNSHARDED))
+                        .build());
     }
 
     @Override

@@ -33,6 +33,7 @@ import kvstore.net.KvClient;
 import kvstore.net.StoreConnection;
 import kvstore.net.Update;
 import kvstore.net.UpdateResult;
+import kvstore.net.link.Features;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
@@ -63,6 +64,7 @@ class CrossShardIT {
     private static RedisConnection redis;
     private static Request appliedBeforeSharding;
     private static Written originalOutcome;
+    private static boolean wasListedAsUnsharded;
 
     @BeforeAll
     static void shard() throws Exception {
@@ -75,6 +77,9 @@ class CrossShardIT {
                             .setNumber(1))
                     .build();
             originalOutcome = node.ask(appliedBeforeSharding).get().getWritten();
+        }
+        try (KvClient early = cluster.client()) {
+            wasListedAsUnsharded = early.hasFeature(Features.UNSHARDED);
         }
         cluster.balance();
         cluster.awaitPreferredLeaders();
@@ -97,6 +102,12 @@ class CrossShardIT {
         }
 
         assertThat(values(client.snapshot(), "pipeline")).containsOnly("1");
+    }
+
+    @Test
+    void handshakeTellsWhetherTheClusterIsSharded() {
+        assertThat(wasListedAsUnsharded).isTrue();
+        assertThat(client.hasFeature(Features.UNSHARDED)).isFalse();
     }
 
     @Test
