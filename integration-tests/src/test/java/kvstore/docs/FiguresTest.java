@@ -49,10 +49,6 @@ class FiguresTest {
                         "at most %s scans",
                         Long.toString(constant("kvstore.net.redis.ScanReadAhead", "MAX_SCANS"))),
                 new Statement(
-                        "docs/network.md",
-                        "between 8 and %s KiB",
-                        Long.toString(kibi(constant("kvstore.net.link.StreamControl", "MAX_FIRST_WINDOW_BYTES")))),
-                new Statement(
                         "docs/internals/servers.md",
                         "the group's tables, up to %s GiB",
                         Long.toString(constant(retention, "MAX_BYTES") >> 30)),

@@ -29,6 +29,7 @@ import kvstore.TableOptions;
 import kvstore.io.ForwardingDisk;
 import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.Setting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,9 +48,8 @@ class MultiGetTest {
     @ParameterizedTest
     @CsvSource({"leveled, 0", "leveled, 100000", "leveled, 10000000", "lsm, 0"})
     void multiGetEqualsSingleGets(String engine, long cacheBytes) throws IOException {
-        long seed = Long.getLong("kvstore.seed", System.nanoTime());
-        String where = "-Dkvstore.seed=" + seed;
-        Random random = new Random(seed);
+        String where = "seed " + Setting.seed();
+        Random random = new Random(Setting.seed());
         try (KeyValueStore store = filled(engine, options(cacheBytes).withMemtableBytes(32 << 10))) {
             for (int round = 0; round < 10; round++) {
                 try (Snapshot before = store.snapshot()) {

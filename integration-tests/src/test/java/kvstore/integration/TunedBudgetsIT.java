@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs the workloads of the budget exercises on whole engines. */
-class TunedBudgetsTest {
+/** Runs the workloads of the budget exercises on whole engines. Their history is too large for the unit tests' heap. */
+class TunedBudgetsIT {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
