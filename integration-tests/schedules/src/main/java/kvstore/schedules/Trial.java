@@ -112,33 +112,40 @@ final class Trial {
     }
 
     private void fill(KeyValueStore store, Client client) throws IOException {
-        if (scenario == Scenario.QUEUE) {
-            WriteBatch tombstones = new WriteBatch();
-            for (int i = 0; i < TOMBSTONES; i++) {
-                tombstones.delete(bytes("k" + (2 + i % 3) + "-" + i));
+        switch (scenario) {
+            case QUEUE -> {
+                WriteBatch tombstones = new WriteBatch();
+                for (int i = 0; i < TOMBSTONES; i++) {
+                    tombstones.delete(bytes("k" + (2 + i % 3) + "-" + i));
+                }
+                if (random.nextInt(4) == 0) {
+                    tombstones.put(bytes("k1"), bytes("expired"), TickClock.instant(-1));
+                }
+                store.write(tombstones);
             }
-            if (random.nextInt(4) == 0) {
-                tombstones.put(bytes("k1"), bytes("expired"), TickClock.instant(-1));
-            }
-            store.write(tombstones);
-        } else if (scenario == Scenario.SUBCOMPACTIONS) {
-            // The first two tables are merged into one for each key, and the third then overlaps all of those.
-            for (int table = 1; table <= 3; table++) {
-                int start = history.stamp();
-                history.add("BATCH", start, client.putLargeValues(start));
-                if (table == 2) {
-                    store.compact(KeyRange.all());
+            case SUBCOMPACTIONS -> {
+                // The first two tables are merged into one for each key, and the third then overlaps all of those.
+                for (int table = 1; table <= 3; table++) {
+                    int start = history.stamp();
+                    history.add("BATCH", start, client.putLargeValues(start));
+                    if (table == 2) {
+                        store.compact(KeyRange.all());
+                    }
                 }
             }
-        } else if (scenario == Scenario.TTL || scenario == Scenario.WATCH) {
-            call(client, client.pick(List.of(Operation.PUT_WITH_TTL, Operation.PUT_WITH_TTL, Operation.PUT)), history);
-        } else {
-            // With three tables, the next flush starts a compaction.
-            for (int tables = client.pick(List.of(0, 0, 1, 3)); tables > 0; tables--) {
+            case TTL, WATCH ->
+                call(
+                        client,
+                        client.pick(List.of(Operation.PUT_WITH_TTL, Operation.PUT_WITH_TTL, Operation.PUT)),
+                        history);
+            default -> {
+                // With three tables, the next flush starts a compaction.
+                for (int tables = client.pick(List.of(0, 0, 1, 3)); tables > 0; tables--) {
+                    call(client, Operation.BATCH, history);
+                    store.flush();
+                }
                 call(client, Operation.BATCH, history);
-                store.flush();
             }
-            call(client, Operation.BATCH, history);
         }
     }
 
