@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Lifecycle.</b> The caller of {@link #open} must close the table after all reads and cursors have finished.
  */
 public final class BlockTable implements SortedTable {
+    /** LZ4 shrinks data at most 255-fold, so a smaller block holds less than 16 MiB. */
+    private static final int LARGE_STORED_BYTES = 64 << 10;
+
     /** A small table's root is read on open, which reveals corruption early. A store has too many large ones for that. */
     static final int EAGER_ROOT_BYTES = 4 << 10;
 
@@ -244,26 +247,27 @@ public final class BlockTable implements SortedTable {
         return DeadlineSample.median(file, partitions.root(), properties.blocks);
     }
 
-    /** Returns the uncompressed size of the block that is largest on disk. Reads the whole index, past the cache. */
+    /**
+     * Estimates the uncompressed size of the largest block. Reads the whole index, past the cache, and the trailers of
+     * the blocks that are large on disk, or larger than all before them.
+     */
     public int largestBlockBytes() throws IOException {
         TableRoot root = partitions.root();
+        byte[] trailer = new byte[TableFormat.TRAILER_BYTES];
+        int largestStored = 0;
         int largest = 0;
-        long end = 0;
         for (int partition = 0; partition < root.partitions(); partition++) {
             BlockIndex index = root.partition(file, partition).index();
             for (int block = 0; block < index.blocks(); block++) {
-                if (index.storedBytes(block) > largest) {
-                    largest = index.storedBytes(block);
-                    end = index.offset(block) + largest;
+                int stored = index.storedBytes(block);
+                if (stored > Math.min(largestStored, LARGE_STORED_BYTES)) {
+                    largestStored = Math.max(largestStored, stored);
+                    file.readUnchecked(index.offset(block) + stored - trailer.length, trailer, 0, trailer.length);
+                    largest = Math.max(largest, LittleEndian.getInt(trailer, TableFormat.TRAILER_RAW_BYTES));
                 }
             }
         }
-        if (largest == 0) {
-            return 0;
-        }
-        byte[] trailer = new byte[TableFormat.TRAILER_BYTES]; // unverified, so the result is only an estimate
-        file.readUnchecked(end - trailer.length, trailer, 0, trailer.length);
-        return Math.max(largest, LittleEndian.getInt(trailer, TableFormat.TRAILER_RAW_BYTES));
+        return Math.max(largest, largestStored);
     }
 
     /** Returns the number of tombstones. */

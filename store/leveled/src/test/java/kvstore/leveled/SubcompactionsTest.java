@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -222,14 +223,16 @@ class SubcompactionsTest {
     }
 
     @Test
-    void oneLargeValueAmongSmallOnesCountsWithItsUncompressedSize() throws IOException {
-        int largeBytes = 1 << 20;
+    void largestValueCountsWithItsUncompressedSizeEvenIfAnotherIsLargerOnDisk() throws IOException {
+        int largeBytes = 20 << 20;
+        byte[] incompressible = new byte[100_000];
+        new Random(1).nextBytes(incompressible);
         StoreOptions compressing = options(filled).withTables(TableOptions.DEFAULTS.withCompression(Compression.LZ4));
         try (DataDirectory directory = DataDirectory.open(DIRECTORY, LeveledEngine.NAME, filled, _ -> {})) {
             TableHandle written = new TableFiles(directory, compressing, new LevelCounters()).write(1, KEYS, writer -> {
                 for (int i = 0; i < KEYS; i++) {
                     byte[] key = key(i).getBytes(UTF_8);
-                    byte[] value = new byte[i == KEYS / 2 ? largeBytes : 100];
+                    byte[] value = i == 0 ? incompressible : new byte[i == KEYS / 2 ? largeBytes : 100];
                     writer.add(key, 0, key.length, value, 0, value.length);
                 }
             });
