@@ -65,7 +65,7 @@ public final class ClustersMain {
 
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
                 That favours ours in every row with several requests in flight. Our client also combines waiting puts of one key into one request.
-                etcd's requests go directly to its leader through gRPC stubs, so its rates are higher than through jetcd.
+                etcd's requests go directly to its leader through gRPC stubs, so its rates are higher than through jetcd above.
 
                 | | etcd %s | ours | ours ÷ etcd | with TLS |
                 |---|---:|---:|---:|---:|
@@ -90,7 +90,9 @@ public final class ClustersMain {
                 "%n%s; %d s per measurement. %s%n",
                 rounds == 1 ? "One round" : "Median of " + rounds + " rounds",
                 seconds,
-                Provenance.of(machine, "benchmarks/run clusters " + rounds + " " + seconds)));
+                Provenance.of(
+                        machine,
+                        "benchmarks/run clusters " + rounds + " " + seconds + " docs/benchmarks/clusters.md")));
         return page.toString();
     }
 

@@ -153,7 +153,7 @@ public final class MovesMain {
                         ROUNDS,
                         machine.describe(),
                         machine.warning(),
-                        Provenance.by("benchmarks/run moves")))
+                        Provenance.by("benchmarks/run moves docs/benchmarks/clusters.md")))
                 .toString();
     }
 
