@@ -66,18 +66,19 @@ public final class ProgramSurveyMain {
             script("`scan`; the peer lists only keys", 1, "kv scan | all_lines", "redis --scan | all_lines"),
             script("shell in a pipe, PUT", 10, "kv < \"$IN.put\"", "redis < \"$IN.set\""));
 
+    /** With fewer operations, the first pass would be too short to warm up a Java server. */
     private static final List<Row<Shell>> REDIS = List.of(
             script("`--pipe`", 1, "redis --pipe < \"$IN.resp\""),
             script("`--scan`, per key", 1, "redis --scan --pattern 'key:*' | all_lines"),
-            script("`SET`", 5, "load -t set"),
-            script("`GET`", 5, "load -t get"),
-            script("`INCR`", 5, "load -t incr"),
-            script("`EXPIRE`", 5, "load expire key:__rand_int__ 90000"),
-            script("`EXPIRE`, pipelines of 100", 2, "load -P 100 expire key:__rand_int__ 90000"),
-            script("`MGET` of 100", 50, "load mget $(printf 'key:__rand_int__ %.0s' {1..100})"),
-            script("`MSET` of 10", 10, "load -t mset"),
-            script("`SET` of 100 KB", 200, "load -x set large:__rand_int__ < \"${IN%/*}/large\""),
-            script("`APPEND` of 100 B to one key", 200, "redis del log; load append log $(printf '%0100d' 0)"),
+            script("`SET`", 1, "load -t set"),
+            script("`GET`", 1, "load -t get"),
+            script("`INCR`", 1, "load -t incr"),
+            script("`EXPIRE`", 1, "load expire key:__rand_int__ 90000"),
+            script("`EXPIRE`, pipelines of 100", 1, "load -P 100 expire key:__rand_int__ 90000"),
+            script("`MGET` of 100", 10, "load mget $(printf 'key:__rand_int__ %.0s' {1..100})"),
+            script("`MSET` of 10", 5, "load -t mset"),
+            script("`SET` of 100 KB", 100, "load -x set large:__rand_int__ < \"${IN%/*}/large\""),
+            script("`APPEND` of 100 B to one key", 50, "redis del log; load append log $(printf '%0100d' 0)"),
             script("`FLUSHDB`, per key", 1, "test $(redis flushdb) = OK"));
 
     private static final List<Row<SurveyClient>> REQUESTS = List.of(
