@@ -1,6 +1,7 @@
 package kvstore.admin.cluster;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,8 @@ import kvstore.net.Address;
  * close or on JVM shutdown.
  */
 final class StartingNodes implements AutoCloseable {
-    private static final long START_SECONDS = 60;
+    private static final long MIN_START_SECONDS = 60;
+    private static final long START_SECONDS_PER_NODE = 20;
     private static final long LOOK_MILLIS = 50;
 
     private final NodeProcesses processes;
@@ -72,6 +74,7 @@ final class StartingNodes implements AutoCloseable {
      */
     List<FailedStart> await(List<LocalNode> nodes, List<String> others) throws IOException, InterruptedException {
         long begun = System.nanoTime();
+        Duration timeout = timeout(nodes.size());
         List<LocalNode> waiting = new ArrayList<>(nodes);
         while (true) {
             List<FailedStart> failed = failures();
@@ -88,13 +91,18 @@ final class StartingNodes implements AutoCloseable {
             if (waiting.isEmpty()) {
                 return failed;
             }
-            if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(START_SECONDS)) {
+            if (System.nanoTime() - begun > timeout.toNanos()) {
                 keep();
-                throw new IOException("the cluster elected no leader within " + START_SECONDS
+                throw new IOException("the cluster elected no leader within " + timeout.toSeconds()
                         + " seconds; the nodes keep retrying, and 'kv cluster status' shows which are unreachable");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
+    }
+
+    /** The nodes share this machine's processors, so the time until all have started grows with their number. */
+    static Duration timeout(int nodes) {
+        return Duration.ofSeconds(Math.max(MIN_START_SECONDS, nodes * START_SECONDS_PER_NODE));
     }
 
     /** A node that has not joined counts as ready, because no leader will contact it. */
