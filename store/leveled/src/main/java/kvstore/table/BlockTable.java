@@ -42,8 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Lifecycle.</b> The caller of {@link #open} must close the table after all reads and cursors have finished.
  */
 public final class BlockTable implements SortedTable {
-    /** LZ4 shrinks data at most 255-fold, so a smaller block holds less than 16 MiB. */
-    private static final int LARGE_STORED_BYTES = 64 << 10;
+    private static final int MAX_LZ4_RATIO = 255;
 
     /** A small table's root is read on open, which reveals corruption early. A store has too many large ones for that. */
     static final int EAGER_ROOT_BYTES = 4 << 10;
@@ -248,26 +247,37 @@ public final class BlockTable implements SortedTable {
     }
 
     /**
-     * Estimates the uncompressed size of the largest block. Reads the whole index, past the cache, and the trailers of
-     * the blocks that are large on disk, or larger than all before them.
+     * Estimates the uncompressed size of the largest block, which is exact above {@link TableFormat#PARTITION_BYTES}.
+     * Reads the whole index, past the cache, and the unverified trailers of the blocks that may be that large.
      */
     public int largestBlockBytes() throws IOException {
         TableRoot root = partitions.root();
         byte[] trailer = new byte[TableFormat.TRAILER_BYTES];
-        int largestStored = 0;
         int largest = 0;
         for (int partition = 0; partition < root.partitions(); partition++) {
             BlockIndex index = root.partition(file, partition).index();
             for (int block = 0; block < index.blocks(); block++) {
                 int stored = index.storedBytes(block);
-                if (stored > Math.min(largestStored, LARGE_STORED_BYTES)) {
-                    largestStored = Math.max(largestStored, stored);
+                largest = Math.max(largest, stored - trailer.length);
+                if (mayExpandBeyondPartition(index, block)) {
                     file.readUnchecked(index.offset(block) + stored - trailer.length, trailer, 0, trailer.length);
                     largest = Math.max(largest, LittleEndian.getInt(trailer, TableFormat.TRAILER_RAW_BYTES));
                 }
             }
         }
-        return Math.max(largest, largestStored);
+        return largest;
+    }
+
+    /** Returns whether a block may decompress to more than a partition's size. In format 3, it then ends its partition. */
+    private boolean mayExpandBeyondPartition(BlockIndex index, int block) {
+        if (file.footer().isPartitioned() && block < index.blocks() - 1) {
+            return false;
+        }
+        return switch (properties.compression) {
+            case NONE -> false;
+            case LZ4 -> index.storedBytes(block) > TableFormat.PARTITION_BYTES / MAX_LZ4_RATIO;
+            case ZSTD -> true; // 64 MiB of zeros take 2 KiB
+        };
     }
 
     /** Returns the number of tombstones. */

@@ -42,6 +42,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each test compacts two tables of level 0 into a last level that is large enough for four key ranges. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -222,12 +224,16 @@ class SubcompactionsTest {
         assertThat(parallelism.threads(plan, 60 << 20, 1 << 30)).isEqualTo(1);
     }
 
-    @Test
-    void largestValueCountsWithItsUncompressedSizeEvenIfAnotherIsLargerOnDisk() throws IOException {
-        int largeBytes = 20 << 20;
+    @ParameterizedTest
+    @CsvSource({"NONE, true", "LZ4, true", "LZ4, false", "ZSTD, true", "ZSTD, false"})
+    void largestValueCountsWithItsUncompressedSizeEvenIfAnotherIsLargerOnDisk(
+            Compression compression, boolean isPartitioned) throws IOException {
+        int largeBytes = 2 << 20;
         byte[] incompressible = new byte[100_000];
         new Random(1).nextBytes(incompressible);
-        StoreOptions compressing = options(filled).withTables(TableOptions.DEFAULTS.withCompression(Compression.LZ4));
+        StoreOptions compressing = options(filled)
+                .withTables(TableOptions.DEFAULTS.withCompression(compression))
+                .withPartitioning(() -> isPartitioned);
         try (DataDirectory directory = DataDirectory.open(DIRECTORY, LeveledEngine.NAME, filled, _ -> {})) {
             TableHandle written = new TableFiles(directory, compressing, new LevelCounters()).write(1, KEYS, writer -> {
                 for (int i = 0; i < KEYS; i++) {
