@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import kvstore.Compression;
 import kvstore.bench.disk.DiskWorker.Part;
 import kvstore.bench.process.ChildJob;
@@ -40,7 +39,6 @@ public final class DiskMain implements Callable<Integer> {
     private static final long MEMTABLE_BYTES = 64 << 20;
     private static final long CACHE_BYTES = 256 << 20;
     private static final long SECONDS = 6;
-    private static final List<String> JAVA = List.of("-Xmx1g", ChildJob.EXIT_WITHOUT_MEMORY);
     private static final List<String> PUT_RESULTS =
             List.of(DiskWorker.PUTS, DiskWorker.PUT_PERCENTILE, DiskWorker.SLOW_PUTS, DiskWorker.SLOWEST_PUT);
 
@@ -95,7 +93,7 @@ public final class DiskMain implements Callable<Integer> {
                 List<Measurements> ourRounds = new ArrayList<>();
                 List<Measurements> theirRounds = new ArrayList<>();
                 while (ourRounds.size() < (part == Part.LARGE ? DiskWorker.ROUNDS : 1)) {
-                    ourRounds.add(new Measurements(measure(part, providers.get(0), plan)));
+                    ourRounds.add(new Measurements(measure(part, providers.get(0), plan, "-XX:+UseG1GC")));
                     theirRounds.add(new Measurements(measure(part, providers.get(1), plan)));
                 }
                 ours.putAll(DiskWorker.medians(ourRounds).metrics());
@@ -161,9 +159,19 @@ public final class DiskMain implements Callable<Integer> {
                 : Numbers.rate(OptionalDouble.of(value));
     }
 
+    /**
+     * Returns a heap of which three memtables and the cache take two thirds, as with the store's default sizes. Garbage
+     * would fill a larger one, at the cost of the page cache.
+     */
+    private static long heapBytes(Part part) {
+        long cacheBytes = part == Part.INDEXES ? DiskWorker.SMALL_CACHE_BYTES : CACHE_BYTES;
+        return (3 * MEMTABLE_BYTES + cacheBytes) * 3 / 2;
+    }
+
     private Map<String, Double> measure(Part part, SubjectProvider provider, Plan plan, String... javaOptions)
             throws IOException {
-        List<String> java = Stream.concat(JAVA.stream(), Stream.of(javaOptions)).toList();
+        List<String> java = new ArrayList<>(List.of("-Xmx" + heapBytes(part), ChildJob.EXIT_WITHOUT_MEMORY));
+        java.addAll(List.of(javaOptions));
         System.err.println(part + ": " + provider.name());
         Measurements measured = Measurements.empty();
         try (ScratchDirectory scratch = ScratchDirectory.in(directory, "disk")) {

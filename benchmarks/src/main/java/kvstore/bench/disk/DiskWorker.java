@@ -34,7 +34,9 @@ public final class DiskWorker {
     private static final int LARGE_VALUE_BYTES = 32 << 10;
 
     /** Holds the indexes and filters of fewer than three million keys. */
-    private static final long SMALL_CACHE_BYTES = 8 << 20;
+    static final long SMALL_CACHE_BYTES = 8 << 20;
+
+    private static final int MAX_WARM_UP_PASSES = 10;
 
     private static final String READ = "read_bytes: ";
     private static final String WRITTEN = "write_bytes: ";
@@ -194,11 +196,22 @@ public final class DiskWorker {
     private void scans(Subject store) throws Exception {
         measured.add(
                 "scans of 51 keys/s", read(store, Workload.SEEKRANDOM, 1, 300).perSecond());
-        readHot(store, MANY_THREADS, 400); // caches a working set
+        cacheHotKeys(store);
         measured.add("full scan, keys/s", read(store, Workload.READSEQ, 1, 500).perSecond());
         long before = ioBytes(READ);
         readHot(store, 1, 400);
         measured.add("MB of hot keys reread after that scan", (ioBytes(READ) - before) / 1e6);
+    }
+
+    /** A pass has a time limit, and a cache may admit only some misses, so a slow machine needs several passes. */
+    private void cacheHotKeys(Subject store) throws Exception {
+        for (int pass = 0; pass < MAX_WARM_UP_PASSES; pass++) {
+            long before = ioBytes(READ);
+            readHot(store, MANY_THREADS, 400);
+            if (ioBytes(READ) == before) {
+                return;
+            }
+        }
     }
 
     /** Gets from a thousandth of the keys. The usual hundredth lies in more blocks than fit in memory. */
