@@ -71,8 +71,8 @@ import picocli.CommandLine.Spec;
                     + " After a warm-up, the engines take turns at timed runs, each of which ends with a recovery as"
                     + " after a kill. Every result is verified: exit status 3 if one is wrong.",
             "",
-            "With --connect, the store at that address is included, with its server's settings. It must"
-                    + " be empty, and is left empty. With --beside, two remote stores are compared on puts and gets,"
+            "With --connect, the store at that address is included, with its server's settings. The keys"
+                    + " get a random prefix, and only they are deleted at the end. With --beside, two remote stores are compared on puts and gets,"
                     + " without local engines; for a cluster and 'kv raft start', the output also explains the"
                     + " difference.",
             "",
@@ -280,13 +280,10 @@ public final class CompareCommand extends Subcommand {
     /** Runs the comparison with the remote store at {@code address} as an additional contender. */
     private ComparisonResult runBeside(String address, LoadSettings load, List<Contender> others, StoreOptions options)
             throws IOException {
-        ServedEngine served = ServedEngine.at(address, context.flags().login());
-        List<Contender> all = new ArrayList<>(others);
-        all.add(new Contender(address, served, options));
-        try {
+        try (ScratchKeys keys = new ScratchKeys(address, context.flags().login())) {
+            List<Contender> all = new ArrayList<>(others);
+            all.add(new Contender(address, new ServedEngine(keys), options));
             return run(load, all);
-        } finally {
-            served.empty();
         }
     }
 

@@ -3,48 +3,29 @@ package kvstore.course.compare;
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.Cursor;
+import kvstore.ForwardingStore;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.VerifyReport;
-import kvstore.WriteBatch;
-import kvstore.net.KvClient;
-import kvstore.net.Login;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a remote store to {@link StorageEngine}, so that it can be compared with local engines. Every directory maps
- * to the same store, which is cleared whenever a different directory is opened. The store must therefore start empty,
- * and is left empty.
+ * to the same {@link ScratchKeys}, which are cleared whenever a different directory is opened.
  */
 final class ServedEngine implements StorageEngine {
-    private static final int DELETED_AT_ONCE = 1_000;
-
-    private final String address;
-    private final Login login;
+    private final ScratchKeys keys;
     private @Nullable Path last;
 
-    private ServedEngine(String address, Login login) {
-        this.address = address;
-        this.login = login;
-    }
-
-    /** @throws IllegalArgumentException if the store is not empty */
-    static ServedEngine at(String address, Login login) throws IOException {
-        try (KvClient store = KvClient.connect(address, login);
-                Cursor cursor = store.scan(KeyRange.all())) {
-            if (cursor.next()) {
-                throw new IllegalArgumentException("compare fills the store and empties it again, and the one at "
-                        + address + " has entries; start an empty one with 'kv serve --data NEW'");
-            }
-        }
-        return new ServedEngine(address, login);
+    ServedEngine(ScratchKeys keys) {
+        this.keys = keys;
     }
 
     @Override
     public String name() {
-        return address;
+        return keys.address();
     }
 
     @Override
@@ -60,30 +41,37 @@ final class ServedEngine implements StorageEngine {
     @Override
     public KeyValueStore open(Path directory, StoreOptions options) throws IOException {
         if (!directory.equals(last)) {
-            empty();
+            keys.clear();
             last = directory;
         }
-        return KvClient.connect(address, login);
-    }
-
-    /** Deletes all keys. */
-    void empty() throws IOException {
-        try (KvClient store = KvClient.connect(address, login);
-                Cursor cursor = store.scan(KeyRange.all())) {
-            WriteBatch batch = new WriteBatch();
-            while (cursor.next()) {
-                batch.delete(cursor.key());
-                if (batch.size() == DELETED_AT_ONCE) {
-                    store.writeEach(batch);
-                    batch.clear();
-                }
+        return new ForwardingStore(keys.client()) {
+            @Override
+            public void put(byte[] key, byte[] value) throws IOException {
+                keys.put(key, value);
             }
-            store.writeEach(batch);
-        }
+
+            @Override
+            public void delete(byte[] key) throws IOException {
+                keys.delete(key);
+            }
+
+            @Override
+            public byte @Nullable [] get(byte[] key) throws IOException {
+                return keys.get(key);
+            }
+
+            @Override
+            public Cursor scan(KeyRange range) throws IOException {
+                return keys.scan(range);
+            }
+
+            @Override
+            public void close() {} // the connection outlives each run
+        };
     }
 
     @Override
     public VerifyReport verify(Path directory, StoreOptions options) {
-        throw new UnsupportedOperationException("the files are the server's: address=" + address);
+        throw new UnsupportedOperationException("the files are the server's: address=" + name());
     }
 }

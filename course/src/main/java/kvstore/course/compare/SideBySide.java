@@ -11,12 +11,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import kvstore.WriteBatch;
 import kvstore.bench.report.Sample;
 import kvstore.bench.workload.ClosedLoop;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.GroupStatus;
-import kvstore.net.KvClient;
 import kvstore.net.Login;
 
 /**
@@ -40,21 +38,21 @@ final class SideBySide {
                             puts that arrive meanwhile share the next one.""";
 
     /** One of the two stores, with the duration of each measurement turn. */
-    private record Side(String address, KvClient client, Duration turn) {
+    private record Side(ScratchKeys keys, Duration turn) {
         boolean isCluster() {
-            return client.engine().equals("cluster");
+            return keys.client().engine().equals("cluster");
         }
 
         boolean isLesson() {
-            return client.engine().equals("raft");
+            return keys.client().engine().equals("raft");
         }
 
         /** Returns the number of log entries committed so far. */
         long entries() throws IOException {
             if (isLesson()) {
-                return client.stats().value("committed").orElse(0);
+                return keys.client().stats().value("committed").orElse(0);
             }
-            try (NodeClient node = new NodeClient(address.split(",", 2)[0])) {
+            try (NodeClient node = new NodeClient(keys.address().split(",", 2)[0])) {
                 return node.status(Duration.ofSeconds(10)).getGroupsList().stream()
                         .mapToLong(GroupStatus::getCommitted)
                         .sum();
@@ -64,10 +62,11 @@ final class SideBySide {
         CompletableFuture<?> begin(boolean puts, int number) {
             byte[] key = key(number % KEYS);
             return puts
-                    ? client.putAsync(key, VALUE)
-                    : client.getAsync(key).thenAccept(value -> {
+                    ? keys.putAsync(key, VALUE)
+                    : keys.getAsync(key).thenAccept(value -> {
                         if (!Arrays.equals(value, VALUE)) {
-                            throw new IllegalStateException(address + " has lost a value that it had acknowledged");
+                            throw new IllegalStateException(
+                                    keys.address() + " has lost a value that it had acknowledged");
                         }
                     });
         }
@@ -76,38 +75,28 @@ final class SideBySide {
     private SideBySide() {}
 
     private static byte[] key(int number) {
-        return ("compare:" + number).getBytes(UTF_8);
+        return String.valueOf(number).getBytes(UTF_8);
     }
 
     /**
-     * Returns the result table and the explanation. Both stores must start empty, and are left empty.
+     * Returns the result table and the explanation.
      *
      * @param ours the addresses of the first store
      * @param theirs the addresses of the second store
      */
     static List<String> compare(String ours, String theirs, int rounds, Duration turn)
             throws IOException, InterruptedException {
-        ServedEngine first = ServedEngine.at(ours, Login.NONE);
-        ServedEngine second = ServedEngine.at(theirs, Login.NONE);
-        try (KvClient one = KvClient.connect(ours);
-                KvClient other = KvClient.connect(theirs)) {
-            return compare(new Side(ours, one, turn), new Side(theirs, other, turn), rounds);
-        } finally {
-            try {
-                first.empty();
-            } finally {
-                second.empty();
-            }
+        try (ScratchKeys one = new ScratchKeys(ours, Login.NONE);
+                ScratchKeys other = new ScratchKeys(theirs, Login.NONE)) {
+            return compare(new Side(one, turn), new Side(other, turn), rounds);
         }
     }
 
     private static List<String> compare(Side ours, Side theirs, int rounds) throws IOException, InterruptedException {
-        WriteBatch all = new WriteBatch();
         for (int number = 0; number < KEYS; number++) {
-            all.put(key(number), VALUE);
+            ours.keys().put(key(number), VALUE);
+            theirs.keys().put(key(number), VALUE);
         }
-        ours.client().writeEach(all);
-        theirs.client().writeEach(all);
         boolean areKnown = ours.isCluster() && theirs.isLesson();
         List<String> lines = new ArrayList<>();
         lines.add(KEYS + " keys, values of " + VALUE.length + " bytes; " + rounds + (rounds == 1 ? " run" : " runs"));
@@ -161,7 +150,7 @@ final class SideBySide {
             return ClosedLoop.rate(inFlight, side.turn(), () -> side.begin(puts, number.getAndIncrement()));
         } catch (IllegalStateException e) {
             Throwable problem = Objects.requireNonNullElse(e.getCause(), e);
-            throw new IOException(side.address() + " has failed: " + problem.getMessage(), e);
+            throw new IOException(side.keys().address() + " has failed: " + problem.getMessage(), e);
         }
     }
 }

@@ -11,6 +11,7 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.bench.workload.Keys;
 import kvstore.cli.Run;
 import kvstore.net.KvServer;
 import kvstore.net.ServedStore;
@@ -84,11 +85,14 @@ class CompareCommandTest {
 
     @Test
     @LongTest
-    void aServedStoreTakesPartAndIsEmptyAgain() throws IOException {
+    void aServedStoreTakesPartAndKeepsOnlyTheKeysOfOtherClients() throws IOException {
         try (KeyValueStore store =
                         StorageEngine.named("map").open(temporary.resolve("served"), StoreOptions.defaults());
                 ServedStore served = new ServedStore(store, "map");
                 KvServer server = KvServer.start(served, "127.0.0.1", 0)) {
+            byte[] foreign = Keys.inOrder(0); // a key that the workload writes too
+            store.put(foreign, new byte[] {1});
+
             assertThat(run.kv(
                             "--connect",
                             server.address(),
@@ -100,13 +104,11 @@ class CompareCommandTest {
                     .isZero();
             assertThat(run.output()).contains(server.address());
             try (Cursor left = store.scan(KeyRange.all())) {
+                assertThat(left.next()).isTrue();
+                assertThat(left.key()).isEqualTo(foreign);
+                assertThat(left.value()).containsExactly(1);
                 assertThat(left.next()).isFalse();
             }
-
-            store.put(new byte[] {1}, new byte[] {1});
-
-            assertThat(run.kv("--connect", server.address(), "compare")).isEqualTo(2);
-            assertThat(run.errors()).contains("has entries; start an empty one");
         }
     }
 

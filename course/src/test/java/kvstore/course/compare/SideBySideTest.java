@@ -1,7 +1,6 @@
 package kvstore.course.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,12 +75,10 @@ class SideBySideTest {
     }
 
     @Test
-    void storeWithEntriesIsLeftAlone() throws Exception {
+    void keysOfOtherClientsSurvive() throws Exception {
         other.put(new byte[] {1}, new byte[] {2});
 
-        assertThatThrownBy(() -> SideBySide.compare(ours.address(), theirs.address(), 1, TURN))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("has entries");
+        SideBySide.compare(ours.address(), theirs.address(), 1, TURN);
 
         assertThat(other.get(new byte[] {1})).containsExactly(2);
         assertThat(isEmpty(one)).isTrue();
