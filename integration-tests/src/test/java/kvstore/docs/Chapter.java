@@ -12,15 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A chapter of a week, {@code docs/weekN/NN-name.md}, or a part of its deeper track, with its sections.
+ * A chapter of a week, {@code docs/weekN/NN-name.md}, with its sections.
  *
  * @param sections the lines under each second-level heading, in order; a repeated heading appears once
  */
 record Chapter(Page page, int week, int number, Map<String, List<String>> sections) {
-    private static final Pattern FILE = Pattern.compile("docs/(?:deeper/)?week([0-9]+)/([0-9]{2})-[a-z0-9-]+\\.md");
+    private static final Pattern FILE = Pattern.compile("docs/week([0-9]+)/([0-9]{2})-[a-z0-9-]+\\.md");
     private static final String HEADING = "## ";
 
-    /** Returns the chapters of the weeks in reading order, and then the parts of the deeper track. */
+    /** Returns the chapters of the weeks in reading order. */
     static List<Chapter> all() throws IOException {
         List<Chapter> chapters = new ArrayList<>();
         for (Page page : Documentation.pages()) {
@@ -30,9 +30,7 @@ record Chapter(Page page, int week, int number, Map<String, List<String>> sectio
                         page, Integer.parseInt(file.group(1)), Integer.parseInt(file.group(2)), sectionsOf(page)));
             }
         }
-        chapters.sort(Comparator.comparing(Chapter::isDeeper)
-                .thenComparingInt(Chapter::week)
-                .thenComparingInt(Chapter::number));
+        chapters.sort(Comparator.comparingInt(Chapter::week).thenComparingInt(Chapter::number));
         return chapters;
     }
 
@@ -71,10 +69,6 @@ record Chapter(Page page, int week, int number, Map<String, List<String>> sectio
                 .map(line -> String.valueOf(page.prose().get(line)))
                 .filter(line -> !line.isBlank())
                 .toList();
-    }
-
-    boolean isDeeper() {
-        return Documentation.name(page).startsWith("docs/deeper/");
     }
 
     String fileName() {

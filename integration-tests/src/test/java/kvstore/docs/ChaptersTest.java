@@ -33,12 +33,10 @@ class ChaptersTest {
         return Chapter.all();
     }
 
-    static List<Chapter> mainPath() throws IOException {
-        return chapters().stream().filter(chapter -> !chapter.isDeeper()).toList();
-    }
-
-    static List<List<Chapter>> mainWeeks() throws IOException {
-        return weeks().stream().filter(week -> !week.getFirst().isDeeper()).toList();
+    static List<Page> guide() throws IOException {
+        return Documentation.pages().stream()
+                .filter(page -> Documentation.name(page).startsWith("docs/internals/"))
+                .toList();
     }
 
     static List<List<Chapter>> weeks() throws IOException {
@@ -94,7 +92,7 @@ class ChaptersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("mainPath")
+    @MethodSource("chapters")
     void chapterLinksTheFilesThatItDiscusses(Chapter chapter) throws IOException {
         Set<String> linked = chapter.spokenLines().stream()
                 .flatMap(line -> Links.in(line).stream())
@@ -111,16 +109,35 @@ class ChaptersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("mainWeeks")
-    void weekIsNumberedWithoutGapsAndLinksItsModuleAndAtMostOnceItsDeeperTrack(List<Chapter> week) throws IOException {
+    @MethodSource("weeks")
+    void weekIsNumberedWithoutGapsAndLinksItsModuleAndItsPartOfTheGuide(List<Chapter> week) throws IOException {
         String overview = Files.readString(week.getFirst().page().file().resolveSibling("README.md"));
 
         assertThat(week.getFirst().number()).isBetween(0, 1);
         assertThat(week.getLast().number() - week.getFirst().number()).isEqualTo(week.size() - 1);
         assertThat(overview).containsPattern("\\(\\.\\./\\.\\./week[0-9]+-[a-z]+/README\\.md\\)");
         assertThat(Links.in(overview))
-                .filteredOn(link -> link.to().contains("/deeper/"))
-                .hasSizeLessThan(2);
+                .filteredOn(link -> link.to().contains("/internals/"))
+                .hasSize(1);
+    }
+
+    @Test
+    void guideHasAtMost25000Words() throws IOException {
+        int words = 0;
+        for (Page page : guide()) {
+            words += Files.readString(page.file()).strip().split("\\s+", -1).length;
+        }
+
+        assertThat(words).isBetween(1, 25_000);
+    }
+
+    @ParameterizedTest
+    @MethodSource("chapters")
+    void noSectionIsEmpty(Chapter chapter) {
+        chapter.sections()
+                .forEach((heading, lines) -> assertThat(lines)
+                        .as("the section '%s' of %s", heading, chapter)
+                        .anyMatch(line -> !line.isBlank() && !line.startsWith("[previous]")));
     }
 
     @ParameterizedTest
@@ -135,13 +152,15 @@ class ChaptersTest {
     }
 
     @Test
-    void chapterPicturesAreValidDescribedAndSelfContained() throws Exception {
+    void picturesAreValidDescribedAndSelfContained() throws Exception {
         DocumentBuilder parser = svgParser();
-        for (Chapter chapter : Chapter.all()) {
-            for (String line : chapter.spokenLines()) {
+        List<Page> pages = new ArrayList<>(guide());
+        chapters().forEach(chapter -> pages.add(chapter.page()));
+        for (Page page : pages) {
+            for (String line : page.prose().values()) {
                 for (Links.Link link : Links.in(line)) {
                     if (link.to().endsWith(".svg") && !link.isElsewhere()) {
-                        checkPicture(parser, link.target(chapter.page()));
+                        checkPicture(parser, link.target(page));
                     }
                 }
             }

@@ -27,7 +27,7 @@ class ExperimentsIT {
         Programs.require("redis-cli", "ExperimentsIT");
         int firstPort = FreePorts.firstOf(5);
         List<String> lines = Chapter.all().stream()
-                .filter(chapter -> chapter.week() == week && !chapter.isDeeper())
+                .filter(chapter -> chapter.week() == week)
                 .flatMap(chapter -> chapter.page().blocks().stream())
                 .filter(block -> block.language().equals("sh") && block.text().contains("kv learn run"))
                 .flatMap(block -> block.lines().stream())

@@ -49,19 +49,19 @@ class FiguresTest {
                         "at most %s scans",
                         Long.toString(constant("kvstore.net.redis.ScanReadAhead", "MAX_SCANS"))),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/raft.md",
                         "the group's tables, up to %s GiB",
                         Long.toString(constant(retention, "MAX_BYTES") >> 30)),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/raft.md",
                         "stays free, up to %s GiB",
                         Long.toString(constant(retention, "MAX_RESERVE_BYTES") >> 30)),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/raft.md",
                         "at %s bytes per entry",
                         Long.toString(constant(retention, "HEAP_BYTES_PER_ENTRY"))),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/raft.md",
                         "of the disk free, up to %s MiB",
                         Long.toString(mebi(constant("kvstore.cluster.peers.SnapshotSpace", "MAX_RESERVE_BYTES")))),
                 new Statement(
@@ -104,19 +104,19 @@ class FiguresTest {
                         "has at most %s,000 conditions",
                         Long.toString(constant(crossShard + "Parts", "MAX_CONDITIONS") / 1000)),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/transactions.md",
                         "Every %s ms, each leader",
                         Long.toString(constant(crossShard + "ShardReplica", "RESOLVE_INTERVAL_MILLIS"))),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/transactions.md",
                         "it waits %s times as long",
                         Long.toString(constant(crossShard + "WriteHolds", "QUIET_FACTOR"))),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/transactions.md",
                         "but at most %s seconds.",
                         Long.toString(constant(crossShard + "WriteHolds", "MAX_QUIET_MILLIS") / 1000)),
                 new Statement(
-                        "docs/internals/servers.md",
+                        "docs/internals/transactions.md",
                         "from %s of recent keys",
                         kibi(constant("kvstore.cluster.state.KeyHistory", "MAX_BYTES")) + " KiB"),
                 new Statement("README.md", "keys have 1 byte to %s,", kibi(Limits.MAX_KEY_BYTES) + " KiB"),
@@ -124,7 +124,7 @@ class FiguresTest {
                 new Statement("docs/contracts/errors.md", "1 byte to %s,", kibi(Limits.MAX_KEY_BYTES) + " KiB"),
                 new Statement("docs/contracts/errors.md", "0 bytes to %s,", mebi(Limits.MAX_VALUE_BYTES) + " MiB"),
                 new Statement("docs/contracts/errors.md", "a batch at most %s.", mebi(Limits.MAX_BATCH_BYTES) + " MiB"),
-                new Statement("docs/deeper/week1/README.md", "the memtable size (%s unless", mebi(memtable) + " MB"),
+                new Statement("docs/internals/log.md", "the memtable size (%s unless", mebi(memtable) + " MB"),
                 new Statement(
                         "docs/week2/01-table-to-the-byte.md", "a key of %s and", kibi(Limits.MAX_KEY_BYTES) + " KiB"),
                 new Statement(
@@ -135,13 +135,10 @@ class FiguresTest {
                         "docs/week2/01-table-to-the-byte.md",
                         "one read of %s bytes",
                         String.format(Locale.ROOT, "%,d", chunk)),
+                new Statement("docs/internals/lsm.md", "a memtable of %s is", mebi(memtable) + " MB"),
                 new Statement(
-                        "docs/deeper/week2/02-memtable-and-versions.md", "a memtable of %s is", mebi(memtable) + " MB"),
-                new Statement(
-                        "docs/deeper/week3/02-blocks-and-compression.md",
-                        "whole entries, some %s before compression",
-                        kibi(block) + " KiB"),
-                new Statement("docs/deeper/week3/03-cache.md", "The cache has %s.", mebi(cache) + " MiB"),
+                        "docs/internals/leveled.md", "whole entries, some %s before compression", kibi(block) + " KiB"),
+                new Statement("docs/internals/leveled.md", "The cache has %s.", mebi(cache) + " MiB"),
                 new Statement("docs/glossary.md", "some %s of a table of format 2", kibi(block) + " KiB"),
                 new Statement(
                         "docs/glossary.md",

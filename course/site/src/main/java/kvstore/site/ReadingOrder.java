@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The order of the pages: the start pages, the weeks, the deeper track, the pages linked from the documentation index (ordered by their
- * last link), and the modules. A week lists its part of the {@link MainPath} first. Unlinked pages go at the end of
- * their part.
+ * The order of the pages: the start pages, the weeks, the guide to the production code, the pages linked from the
+ * documentation index (ordered by their last link), and the modules. A week lists its part of the {@link MainPath}
+ * first. Unlinked pages go at the end of their part.
  */
 final class ReadingOrder {
     /** A titled group of pages. */
@@ -26,8 +26,7 @@ final class ReadingOrder {
     }
 
     private static final Pattern WEEK = Pattern.compile("docs/week([0-9]+)/.+");
-    private static final Pattern DEEPER_WEEK = Pattern.compile("docs/deeper/week([0-9]+)/.+");
-    private static final String DEEPER = "docs/deeper/README.md";
+    private static final String GUIDE = "docs/internals/README.md";
     private static final Pattern NUMBERED = Pattern.compile("[0-9]+-.+");
 
     private final Map<String, MarkdownPage> pages;
@@ -42,10 +41,10 @@ final class ReadingOrder {
         this.mainPath = MainPath.of(pages);
         this.rest = new LinkedHashSet<>(pages.keySet().stream().sorted().toList());
         parts.add(new Part("Begin here", taken(List.of(Repository.FIRST_PAGE, Repository.MAP))));
-        weeks(WEEK).forEach((week, chapters) -> parts.add(new Part("Week " + week, taken(chapters))));
-        List<String> deeper = new ArrayList<>(List.of(DEEPER));
-        weeks(DEEPER_WEEK).values().forEach(deeper::addAll);
-        parts.add(new Part("Deeper track", taken(deeper)));
+        weeks().forEach((week, chapters) -> parts.add(new Part("Week " + week, taken(chapters))));
+        Set<String> guide = new LinkedHashSet<>();
+        addWithItsDirectory(GUIDE, guide);
+        parts.add(new Part("Production code", taken(List.copyOf(guide))));
         parts.add(new Part("Reference", taken(reference())));
         parts.add(new Part("Modules", taken(List.copyOf(rest))));
         parts.removeIf(part -> part.pages().isEmpty());
@@ -77,10 +76,10 @@ final class ReadingOrder {
         return wanted.stream().filter(rest::remove).toList();
     }
 
-    private SortedMap<Integer, List<String>> weeks(Pattern directories) {
+    private SortedMap<Integer, List<String>> weeks() {
         SortedMap<Integer, List<String>> weeks = new TreeMap<>();
         for (String page : rest) {
-            Matcher week = directories.matcher(page);
+            Matcher week = WEEK.matcher(page);
             if (week.matches()) {
                 weeks.computeIfAbsent(Integer.valueOf(week.group(1)), number -> new ArrayList<>())
                         .add(page);

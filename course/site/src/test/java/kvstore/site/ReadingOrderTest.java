@@ -69,19 +69,14 @@ class ReadingOrderTest {
     }
 
     @Test
-    void deeperTrackFollowsTheWeeksInTheirOrder() {
+    void guideFollowsTheWeeksInTheOrderOfItsIndex() {
         page("docs/week1/README.md", "");
-        page("docs/deeper/README.md", "");
-        page("docs/deeper/week10/README.md", "");
-        page("docs/deeper/week2/01-table.md", "");
-        page("docs/deeper/week2/README.md", "");
+        page("docs/internals/README.md", "[log](log.md) [week](../week1/README.md) [cluster](cluster.md)");
+        page("docs/internals/cluster.md", "");
+        page("docs/internals/log.md", "");
 
         assertThat(new ReadingOrder(pages).parts().get(1).pages())
-                .containsExactly(
-                        "docs/deeper/README.md",
-                        "docs/deeper/week2/README.md",
-                        "docs/deeper/week2/01-table.md",
-                        "docs/deeper/week10/README.md");
+                .containsExactly("docs/internals/README.md", "docs/internals/log.md", "docs/internals/cluster.md");
     }
 
     @Test
