@@ -72,6 +72,11 @@ class SiteIT {
                 "Memtable|Glossary › memtable",
                 "what is a quorum?|Glossary › quorum, majority",
                 "\"fsync\"|Glossary › fsync",
+                "tombstones|Glossary › tombstone",
+                "replace a failed node|Replace a node",
+                "rotate certificates|Rotate certificates",
+                "change password|Change a password",
+                "enable TLS|Enable TLS",
                 "how to replace a dead node|Replace a node",
                 "restore a backup|disaster recovery › Restore"
             })
@@ -98,6 +103,23 @@ class SiteIT {
         browser.await(CUE + ".includes('Scroll sideways')");
         assertThat(browser.run("return document.documentElement.scrollWidth").getAsInt())
                 .isLessThanOrEqualTo(PHONE);
+    }
+
+    @Test
+    void onALaptopALongLineHasACueToScroll() throws IOException {
+        go("docs/week1/02-torn-tail-and-damage.html", 1280);
+
+        browser.await("[...document.querySelectorAll('pre')]"
+                + ".some(block => getComputedStyle(block, '::before').content.includes('Scroll sideways'))");
+    }
+
+    @Test
+    void onAPhoneADefinitionHasTheWidthOfThePage() throws IOException {
+        go("docs/glossary.html", PHONE);
+
+        assertThat(browser.run("return document.querySelector('td:nth-child(2)').clientWidth")
+                        .getAsInt())
+                .isGreaterThan(PHONE * 3 / 4);
     }
 
     @Test
@@ -173,7 +195,7 @@ class SiteIT {
             strings = {
                 "index.html",
                 "docs/week1/01-record-layout.html",
-                "docs/deeper/week2/05-skip-list.html",
+                "docs/internals/lsm.html",
                 "docs/week3/04-compaction.html",
                 "docs/benchmarks/report.html",
                 "docs/formats/log.html",

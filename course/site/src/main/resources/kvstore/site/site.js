@@ -42,8 +42,11 @@
     return meaningful.length > 0 ? meaningful : all;
   };
 
-  const defines = (section, words) =>
-    section.place.includes('/glossary.html') && section.title.toLowerCase().split(', ').includes(words.join(' '));
+  // Words match anywhere in a longer word, so the singular also finds the plural.
+  const singular = word => word.replace(/(?<=[a-z]{2}[^siu])s$/, '');
+
+  const defines = (section, words) => section.place.includes('/glossary.html')
+    && section.title.toLowerCase().split(', ').some(term => term.split(' ').map(singular).join(' ') === words.join(' '));
 
   const points = (section, words) => {
     // The heading of a procedure begins with its verb, and so does a search for it. That outweighs one more word in another heading.
@@ -68,7 +71,7 @@
   };
 
   const search = () => {
-    const words = wordsOf(input.value);
+    const words = wordsOf(input.value).map(singular);
     found.hidden = words.length === 0;
     if (found.hidden || index === null) {
       return;
@@ -128,12 +131,12 @@
     }
   });
 
-  // What is wider than its frame can be moved with the arrow keys. A cut picture or table may look complete, so it gets a cue.
+  // What is wider than its frame can be moved with the arrow keys. A cut picture, table or line may look complete, so it gets a cue.
   const frames = new ResizeObserver(changes => {
     for (const {target: frame} of changes) {
       const isWide = frame.scrollWidth > frame.clientWidth;
       frame.tabIndex = isWide ? 0 : -1;
-      frame.classList.toggle('wide', isWide && frame.tagName !== 'PRE');
+      frame.classList.toggle('wide', isWide);
     }
   });
   document.querySelectorAll('pre, .table, .picture').forEach(frame => frames.observe(frame));
