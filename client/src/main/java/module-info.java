@@ -8,9 +8,7 @@ module kvstore.client {
     requires io.grpc.protobuf;
     requires io.grpc.stub;
     requires java.naming;
-    requires jdk.httpserver;
     requires jdk.management;
-    requires jdk.net;
     requires org.slf4j;
     requires static org.jspecify;
 

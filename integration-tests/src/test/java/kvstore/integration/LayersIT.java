@@ -301,7 +301,19 @@ class LayersIT {
 
     @ArchTest
     static void thePartsOfTheNetworkUseOnlyEarlierOnes(JavaClasses classes) {
-        checkOrder(classes, "kvstore.net.", "link", "client", "http", "watches", "store", "server", "resp", "redis");
+        checkOrder(
+                classes,
+                "kvstore.net.",
+                "link",
+                "client",
+                "memory",
+                "listen",
+                "http",
+                "watches",
+                "store",
+                "server",
+                "resp",
+                "redis");
     }
 
     @ArchTest
@@ -346,7 +358,10 @@ class LayersIT {
     static final ArchRule onlyTheEdgeOpensConnections = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "kvstore.net.link", "kvstore.net.http", "kvstore.ports") // kvstore.ports is test support
+                    "kvstore.net.link",
+                    "kvstore.net.listen",
+                    "kvstore.net.http",
+                    "kvstore.ports") // the last is for tests
             .and()
             // The learner's own sockets, on loopback only.
             .resideOutsideOfPackages("kvstore.simple.server", "kvstore.simple.raft", "kvstore.simple.operations")

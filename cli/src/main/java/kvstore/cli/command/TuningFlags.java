@@ -9,6 +9,7 @@ import kvstore.CompactionStrategy;
 import kvstore.Compression;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.base.MemoryPlan;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Suggestion;
@@ -57,6 +58,7 @@ public final class TuningFlags {
 
     private final Environment environment;
     private long maxDefaultMemtableBytes = Integer.MAX_VALUE;
+    private long maxDefaultCacheBytes = Long.MAX_VALUE;
 
     TuningFlags(Environment environment) {
         this.environment = environment;
@@ -73,22 +75,17 @@ public final class TuningFlags {
         return false;
     }
 
-    /** Limits the default sizes to at most a sixteenth and an eighth of the heap, because a server needs the rest for requests. */
+    /** Limits the default sizes to their shares of a server's heap, which also has to hold the requests. */
     public void useServerDefaults() {
-        maxDefaultMemtableBytes = maxServerMemtableBytes();
-    }
-
-    /** Returns a sixteenth of the heap, and less below 256 MiB, where the fixed structures take a larger part. */
-    public static long maxServerMemtableBytes() {
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        return Math.min(heapBytes / 16, Math.max(2 << 20, (heapBytes - (112 << 20)) / 9));
+        maxDefaultMemtableBytes = MemoryPlan.OF_PROCESS.serverMemtableBytes();
+        maxDefaultCacheBytes = MemoryPlan.OF_PROCESS.serverCacheBytes();
     }
 
     /** Returns the given options with the values of the flags or their environment variables. */
     StoreOptions applyTo(StoreOptions options) {
         return options.withMemtableBytes(memtableBytes())
                 .withBlockCacheBytes(
-                        cacheBytesOr(String.valueOf(Math.min(options.blockCacheBytes(), 2 * maxDefaultMemtableBytes))))
+                        cacheBytesOr(String.valueOf(Math.min(options.blockCacheBytes(), maxDefaultCacheBytes))))
                 .withTables(options.tables()
                         .withCompression(compressionNamed(environment.setting(compression, "KV_COMPRESSION", "lz4"))))
                 .withCompaction(compactionNamed(environment.setting(compaction, "KV_COMPACTION", "leveled")));

@@ -11,6 +11,7 @@ import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
+import kvstore.base.MemoryPlan;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
@@ -33,7 +34,7 @@ final class LineBatch {
 
     /** The sizes of values are unknown in advance, so the heap must hold the largest ones, and a copy of each. */
     private static final int GETS_IN_FLIGHT =
-            Math.clamp(Runtime.getRuntime().maxMemory() / (2L * Limits.MAX_VALUE_BYTES), 1, MAX_LINES);
+            Math.clamp(MemoryPlan.OF_PROCESS.heapBytes() / (2L * Limits.MAX_VALUE_BYTES), 1, MAX_LINES);
 
     private final KeyValueStore store;
     private final List<byte[]> lines = new ArrayList<>();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
+import kvstore.base.MemoryPlan;
 import kvstore.internal.Decorators;
 import kvstore.internal.OptionalFlush;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public final class Importer {
     private final KeyValueStore store;
     private final Progress progress;
     private final List<ImportEntry> batch = new ArrayList<>();
-    private final RepeatedKeys repeated = new RepeatedKeys(Runtime.getRuntime().maxMemory());
+    private final RepeatedKeys repeated = new RepeatedKeys(MemoryPlan.OF_PROCESS.heapBytes());
     private long batchBytes;
     private long imported;
     private long expired;

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.net.BindException;
 import java.util.Optional;
 import kvstore.net.Address;
-import kvstore.net.link.Listeners;
 import kvstore.net.link.PortProbe;
 import kvstore.net.link.Sockets;
+import kvstore.net.listen.Listeners;
 
 /**
  * HTTP server on loopback that serves a page under a {@link SecretPath}. The {@link OriginCheck} checks every request.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import kvstore.KeyRange;
 import kvstore.base.FlightRecording;
+import kvstore.base.MemoryPlan;
 import kvstore.clock.ReadTime;
 import kvstore.compaction.Compaction;
 import kvstore.compaction.TableInfo;
@@ -121,7 +122,7 @@ final class CompactionJob {
                 : parallelism.threads(
                         compaction,
                         MergeParallelism.largestBlockBytes(compaction, inputs),
-                        Runtime.getRuntime().maxMemory());
+                        MemoryPlan.OF_PROCESS.mergeBytes());
         ReadTime now = tables.now();
         try {
             return new Subcompactions(

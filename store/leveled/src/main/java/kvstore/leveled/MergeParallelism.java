@@ -17,9 +17,6 @@ import kvstore.table.BlockTable;
  * @param writerBytes the heap that the writer of one output table may need
  */
 record MergeParallelism(int maxThreads, long minRangeBytes, long writerBytes) {
-    /** The additional threads of a compaction use at most 1/n of the heap; this value is n. */
-    private static final int HEAP_SHARE = 16;
-
     private static final long READAHEAD_BYTES = 256 << 10;
 
     /**
@@ -47,10 +44,10 @@ record MergeParallelism(int maxThreads, long minRangeBytes, long writerBytes) {
         return largest;
     }
 
-    /** Returns the number of threads that fit into the heap. Each needs a writer, and two buffers for each input run. */
-    int threads(Compaction compaction, long largestBlockBytes, long heapBytes) {
+    /** Returns one thread, and as many more as fit. Each needs a writer, and two buffers for each input run. */
+    int threads(Compaction compaction, long largestBlockBytes, long memoryBytes) {
         long runBytes = 2 * Math.max(READAHEAD_BYTES, largestBlockBytes);
         long threadBytes = writerBytes + compaction.runs().size() * runBytes;
-        return (int) Math.min(maxThreads, 1 + heapBytes / HEAP_SHARE / threadBytes);
+        return (int) Math.min(maxThreads, 1 + memoryBytes / threadBytes);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import kvstore.base.MemoryPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Lifecycle.</b> The table releases this object when it is closed. If there is no table, the creator must.
  */
 public final class CachePrepopulation {
-    private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    private static final long MAX_HEAP_BYTES = MemoryPlan.OF_PROCESS.heapBytes();
     private static final AtomicLong HEAP_ALLOWANCE = new AtomicLong(MAX_HEAP_BYTES);
 
     /** The cache of each open store. Guarded by the class. */

@@ -1,6 +1,7 @@
 package kvstore.table;
 
 import java.io.IOException;
+import kvstore.base.MemoryPlan;
 import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
 import kvstore.io.AppendFile;
@@ -16,7 +17,7 @@ final class TableOutput {
     private static final int BUFFER_BYTES = AppendFile.LARGE_PIECE_BYTES;
 
     /** In a smaller heap, the large buffers of a flush and a compaction would take more than a sixteenth. */
-    private static final boolean HAS_ROOM = Runtime.getRuntime().maxMemory() >= 32L * BUFFER_BYTES;
+    private static final boolean HAS_ROOM = MemoryPlan.OF_PROCESS.heapBytes() >= 32L * BUFFER_BYTES;
 
     private final AppendFile file;
     private final Crc32c crc = new Crc32c();

@@ -218,10 +218,10 @@ class SubcompactionsTest {
         Compaction plan = Compaction.inPlace(Levels.of(List.of(table)), table, Settings.forMemtable(1 << 20), "");
         MergeParallelism parallelism = new MergeParallelism(8, 1, 3 << 20);
 
-        assertThat(parallelism.threads(plan, 4096, 32 << 20)).isEqualTo(1);
-        assertThat(parallelism.threads(plan, 4096, 128 << 20)).isEqualTo(3);
-        assertThat(parallelism.threads(plan, 4096, 1 << 30)).isEqualTo(8);
-        assertThat(parallelism.threads(plan, 60 << 20, 1 << 30)).isEqualTo(1);
+        assertThat(parallelism.threads(plan, 4096, 2 << 20)).isEqualTo(1);
+        assertThat(parallelism.threads(plan, 4096, 8 << 20)).isEqualTo(3);
+        assertThat(parallelism.threads(plan, 4096, 64 << 20)).isEqualTo(8);
+        assertThat(parallelism.threads(plan, 60 << 20, 64 << 20)).isEqualTo(1);
     }
 
     @ParameterizedTest

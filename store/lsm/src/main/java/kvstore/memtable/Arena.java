@@ -1,6 +1,7 @@
 package kvstore.memtable;
 
 import java.util.concurrent.atomic.AtomicLong;
+import kvstore.base.MemoryPlan;
 
 /**
  * A bump-pointer arena allocator: memory is allocated in pieces and freed all at once. An address is an {@code int} in
@@ -32,7 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 abstract class Arena {
     static final int FIRST_CHUNK_BYTES = 512;
-    static final int FULL_CHUNK_BYTES = Runtime.getRuntime().maxMemory() <= 2L << 30 ? 1 << 20 : 4 << 20;
+    static final int FULL_CHUNK_BYTES = MemoryPlan.OF_PROCESS.heapBytes() <= 2L << 30 ? 1 << 20 : 4 << 20;
     /** Upper bound on the size of an array header on any JVM. */
     static final int HEADER_BYTES = 32;
     /** Number of chunks before the first full one: log2(full chunk size / first chunk size). */

@@ -12,7 +12,7 @@ import kvstore.KeyRange;
 import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.base.HeapGauge;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
 import kvstore.net.v1.HelloReply;

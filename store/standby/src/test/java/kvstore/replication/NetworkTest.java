@@ -16,6 +16,7 @@ import kvstore.net.KvClient;
 import kvstore.net.KvServer;
 import kvstore.net.ServedStore;
 import kvstore.net.WatchQuery;
+import kvstore.net.server.QuorumReads;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class NetworkTest {
         leading = new Machine().lead(LeaderOptions.defaults().withConfirmations(1));
         service = new ServedStore(leading, "map");
         endpoint = new ReplicationEndpoint(leading);
-        server = KvServer.start(new QuorumReads(service, leading), "127.0.0.1", 0, endpoint);
+        server = KvServer.start(new QuorumReads(service, leading::confirmLead), "127.0.0.1", 0, endpoint);
         link = new RemoteLeader(server.address());
         standby = new Machine().follow(link);
         following = new Following(standby, link);

@@ -17,8 +17,9 @@ import kvstore.ForwardingStore;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.net.ServedStore;
-import kvstore.net.link.Leases;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
+import kvstore.net.server.QuorumReads;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Get;
@@ -136,7 +137,7 @@ class SyncStandbysTest {
             catchUp(standby, new DirectLink(leader));
             CompletableFuture<Reply> reply = new CompletableFuture<>();
             try (ServedStore served = new ServedStore(leader, "map")) { // closing waits for the evaluation
-                new QuorumReads(served, leader)
+                new QuorumReads(served, leader::confirmLead)
                         .ask(List.of(Request.newBuilder().setWrite(write).build()), reply::complete);
             }
             assertThat(reply).isNotDone();
@@ -157,7 +158,7 @@ class SyncStandbysTest {
                 Standby standby = there.follow(new DirectLink(leader));
                 ServedStore served = new ServedStore(leader, "map")) {
             catchUp(standby, new DirectLink(leader));
-            QuorumReads reads = new QuorumReads(served, leader, new Leases(budget));
+            QuorumReads reads = new QuorumReads(served, leader::confirmLead, new Leases(budget));
             Request get = Request.newBuilder()
                     .setGet(Get.newBuilder().setKey(ByteString.copyFromUtf8("a")))
                     .build();

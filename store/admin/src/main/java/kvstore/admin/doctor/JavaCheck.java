@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kvstore.base.MemoryPlan;
 import kvstore.cli.terminal.ByteSize;
 
 /**
@@ -39,7 +40,7 @@ record JavaCheck(
                 System.getProperty("java.version", "?"),
                 System.getProperty("sun.arch.data.model", "?"),
                 Runtime.getRuntime().availableProcessors(),
-                Runtime.getRuntime().maxMemory(),
+                MemoryPlan.OF_PROCESS.heapBytes(),
                 system.getTotalMemorySize(),
                 machine(),
                 JavaCheck.class.desiredAssertionStatus());

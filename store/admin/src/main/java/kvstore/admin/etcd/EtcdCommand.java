@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import kvstore.StoreOptions;
 import kvstore.admin.cluster.command.ClusterCommand;
 import kvstore.admin.cluster.command.FirstNode;
+import kvstore.base.MemoryPlan;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Confirmation;
@@ -174,7 +175,7 @@ public final class EtcdCommand extends CommandGroup {
         /** The default sizes of a store would leave no memory for the reader, which needs an eighth of the heap. */
         private StoreOptions storeOptions() {
             StoreOptions options = context.flags().storeOptions();
-            long maxCacheBytes = Runtime.getRuntime().maxMemory() / 16;
+            long maxCacheBytes = MemoryPlan.OF_PROCESS.importCacheBytes();
             return options.withBlockCacheBytes(Math.min(options.blockCacheBytes(), maxCacheBytes));
         }
 

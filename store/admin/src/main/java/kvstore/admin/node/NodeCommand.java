@@ -26,11 +26,11 @@ import kvstore.admin.server.HangupHandler;
 import kvstore.admin.server.ServerFlags;
 import kvstore.admin.server.Systemd;
 import kvstore.admin.server.TlsChoice;
+import kvstore.base.MemoryPlan;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
-import kvstore.cli.command.TuningFlags;
 import kvstore.cli.command.Uses;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.terminal.ByteSize;
@@ -283,9 +283,10 @@ public final class NodeCommand extends Subcommand {
     /** Returns the store options. A node defaults to a smaller memtable and cache than a standalone store. */
     private StoreOptions options() {
         StoreOptions options = context.flags().storeOptions();
-        long memtableBytes = Math.min(16 << 20, TuningFlags.maxServerMemtableBytes());
-        return options.withMemtableBytes(context.flags().tuning.memtableBytesOr(String.valueOf(memtableBytes)))
-                .withBlockCacheBytes(context.flags().tuning.cacheBytesOr(String.valueOf(2 * memtableBytes)));
+        MemoryPlan plan = MemoryPlan.OF_PROCESS;
+        return options.withMemtableBytes(
+                        context.flags().tuning.memtableBytesOr(String.valueOf(plan.nodeMemtableBytes())))
+                .withBlockCacheBytes(context.flags().tuning.cacheBytesOr(String.valueOf(plan.nodeCacheBytes())));
     }
 
     private ClusterTiming timing() {

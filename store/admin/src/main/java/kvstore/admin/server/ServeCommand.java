@@ -28,9 +28,9 @@ import kvstore.net.ServedStore;
 import kvstore.net.StoreService;
 import kvstore.net.link.Authentication;
 import kvstore.net.redis.RedisServer;
+import kvstore.net.server.QuorumReads;
 import kvstore.replication.LeaderOptions;
 import kvstore.replication.LeadingStore;
-import kvstore.replication.QuorumReads;
 import kvstore.replication.ReplicationEndpoint;
 import kvstore.replication.Succession;
 import org.jspecify.annotations.Nullable;
@@ -162,7 +162,7 @@ public final class ServeCommand extends Subcommand {
     }
 
     private StoreService service(ServedStore local, LeadingStore store) {
-        return quorumReads ? new QuorumReads(local, store) : local;
+        return quorumReads ? new QuorumReads(local, store::confirmLead) : local;
     }
 
     public static void checkPort(String option, int port) {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import kvstore.net.link.Channels;
 import kvstore.net.link.ClientLoop;
-import kvstore.net.link.Listeners;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenCalls {
     /** Leaves some of the server's call limit for the request stream and handshakes. */
-    public static final int MOST = Listeners.MAX_CALLS - 10;
+    public static final int MOST = Channels.MAX_CALLS - 10;
 
     // Guarded by this.
     private final Set<ClientCall<?, ?>> open = new HashSet<>();

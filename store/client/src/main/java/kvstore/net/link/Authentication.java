@@ -6,7 +6,6 @@ import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
-import io.grpc.ServerBuilder;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -14,7 +13,6 @@ import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.stub.MetadataUtils;
 import java.net.SocketAddress;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,9 +94,10 @@ public final class Authentication implements ServerInterceptor {
         return protection.guard();
     }
 
-    void accepted(Channel connection) {
+    /** Registers a connection, and adds TLS to it. Called by the server's listener. */
+    public void accepted(Channel connection) {
         if (protection.encryption().isOn()) {
-            TlsAcceptor.addTo(connection, protection.encryption(), Listeners.HTTP_2);
+            TlsAcceptor.addTo(connection, protection.encryption(), Channels.HTTP_2);
         }
         Ends ends = new Ends(connection.localAddress(), connection.remoteAddress());
         connections.put(ends, connection);
@@ -128,18 +127,20 @@ public final class Authentication implements ServerInterceptor {
                 Context.current().withValues(CALLER, caller, CONNECTION, remote), call, headers, next);
     }
 
-    @Nullable
-    Channel connectionOf(Attributes call) {
+    /** Returns the connection of a call, or {@code null} if it is closed. Called by the server's listener. */
+    public @Nullable Channel connectionOf(Attributes call) {
         return connections.get(
                 new Ends(call.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), call.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
     }
 
-    /** Limits the memory that unauthenticated callers can consume, if TLS is enabled. */
-    ServerBuilder<?> limitStrangers(ServerBuilder<?> server, LimitLog log) {
-        return protection.encryption().isOn()
-                ? server.addStreamTracerFactory(new UnauthenticatedCallLimits(
-                        this::connectionOf, List.of(), Runtime.getRuntime().maxMemory(), log))
-                : server;
+    /** Returns whether the server is a node of a cluster. */
+    public boolean isOfNode() {
+        return !node.isEmpty();
+    }
+
+    /** Returns whether the server uses TLS, without which every caller is trusted. */
+    public boolean isEncrypted() {
+        return protection.encryption().isOn();
     }
 
     private Claim claimOf(Attributes call) {

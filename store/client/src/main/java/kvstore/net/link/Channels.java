@@ -20,6 +20,12 @@ import kvstore.net.link.ChannelResolver.Mode;
 
 /** Factories for gRPC channels. A channel connects lazily, and never retries a call by itself. */
 public final class Channels {
+    /** The name of HTTP/2 in a TLS handshake. */
+    public static final String HTTP_2 = "h2";
+
+    /** A server's limit on concurrent calls per connection. gRPC clients learn it and queue further calls. */
+    public static final int MAX_CALLS = 10_000;
+
     /** Larger than the largest write that a server accepts. */
     private static final int LARGEST_CHANGES_BYTES = 80 << 20;
 

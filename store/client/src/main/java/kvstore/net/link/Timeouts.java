@@ -37,7 +37,7 @@ public final class Timeouts {
     public static final Duration PING_CLIENT = Duration.ofSeconds(20);
 
     /** The idle time before TCP keepalive starts, as in Redis. Three probes follow within the same period. */
-    static final Duration PING_REDIS_CLIENT = Duration.ofMinutes(5);
+    public static final Duration PING_REDIS_CLIENT = Duration.ofMinutes(5);
 
     private Timeouts() {}
 }

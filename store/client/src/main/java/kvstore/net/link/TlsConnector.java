@@ -46,7 +46,7 @@ final class TlsConnector extends ChannelOutboundHandlerAdapter {
                 .thenAcceptAsync(
                         encrypts -> {
                             if (encrypts) {
-                                SslHandler tls = new SslHandler(encryption.clientEngine(address, Listeners.HTTP_2));
+                                SslHandler tls = new SslHandler(encryption.clientEngine(address, Channels.HTTP_2));
                                 context.pipeline().addAfter(context.name(), null, new AfterHandshake());
                                 context.pipeline().addAfter(context.name(), null, tls);
                             }

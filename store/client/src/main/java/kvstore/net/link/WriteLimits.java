@@ -36,7 +36,7 @@ public record WriteLimits(int maxKeyBytes, int maxValueBytes, int maxWriteBytes)
         return 2 * writeBytes + (long) OPERATION_MEMORY_BYTES * operations;
     }
 
-    /** Returns the message for a write whose touches would rewrite more than {@link MemoryBudget#maxTouchedBytes}. */
+    /** Returns the message for a write whose touches would rewrite more than the server has memory for. */
     public static String touchRefusal(long touchedBytes) {
         return "the touched entries are too large for this server's memory; touch fewer at a time, or give the server a"
                 + " larger heap: touchedBytes=" + touchedBytes;

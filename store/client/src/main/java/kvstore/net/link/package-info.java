@@ -1,8 +1,7 @@
 /**
- * The transport layer. Every connection is opened or accepted here, with this package's {@link
- * kvstore.net.link.Timeouts}: by {@link kvstore.net.link.Channels} and {@link kvstore.net.link.Listeners} for gRPC and
- * the Redis protocol, and by {@link kvstore.net.link.Sockets} for plain TCP. {@link kvstore.net.link.Encryption} adds
- * TLS to all of them, and {@link kvstore.net.link.Authentication} identifies callers.
+ * The transport layer. Every connection is opened here, with this package's {@link kvstore.net.link.Timeouts}: by {@link
+ * kvstore.net.link.Channels} for gRPC, and by {@link kvstore.net.link.Sockets} for plain TCP. {@link
+ * kvstore.net.link.Encryption} adds TLS to both ends, and {@link kvstore.net.link.Authentication} identifies callers.
  *
  * <p>The package also holds the helpers that clients and servers share: thread pools, callbacks, and conversions to and
  * from protocol messages.

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.StoreResources;
+import kvstore.base.MemoryPlan;
 import kvstore.cluster.group.GroupConfiguration;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.members.NodeIdentity;
@@ -52,11 +53,6 @@ public final class HostedGroups implements Closeable {
 
     /** The number of concurrent flushes, and of concurrent compactions. */
     private static final int STORE_THREADS = 2;
-
-    private static final int MEMTABLES = 4;
-
-    /** The memtables of all shards take at most an eighth of the heap. */
-    private static final int HEAP_DIVISOR = 8;
 
     private static final int THREADS = 4;
 
@@ -141,7 +137,8 @@ public final class HostedGroups implements Closeable {
         }
         if (stores == null) {
             long memtableBytes = Math.min(
-                    MEMTABLES * options.memtableBytes(), Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+                    MemoryPlan.SHARD_MEMTABLES * options.memtableBytes(),
+                    MemoryPlan.OF_PROCESS.maxShardMemtableBytes());
             stores = StoreResources.create(options.blockCacheBytes(), Math.max(1 << 20, memtableBytes), STORE_THREADS);
         }
         List<PlacedGroup> begun = Bootstrap.begun(placement);

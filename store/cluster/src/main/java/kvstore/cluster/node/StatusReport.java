@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kvstore.base.HeapGauge;
+import kvstore.base.MemoryPlan;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.health.Health;
@@ -143,8 +144,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             status.setPlacement(placement);
             status.getPlacementBuilder().getGroupsBuilderList().forEach(PlacedGroup.Builder::clearFirstMembers);
         }
-        status.setIndexBytes(HeapGauge.INDEXES.bytes())
-                .setMaxHeapBytes(Runtime.getRuntime().maxMemory());
+        status.setIndexBytes(HeapGauge.INDEXES.bytes()).setMaxHeapBytes(MemoryPlan.OF_PROCESS.heapBytes());
         lockWarning().ifPresent(status::addWarnings);
         groups.all().forEach(group -> status.addAllWarnings(group.catchUpWarnings()));
         groups.all().forEach(group -> group.repair().history().warning().ifPresent(status::addWarnings));

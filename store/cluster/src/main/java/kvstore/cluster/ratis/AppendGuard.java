@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.base.MemoryPlan;
 import kvstore.cluster.contacts.RetryDelay;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -56,7 +57,7 @@ final class AppendGuard {
 
     private final ApplyBacklog backlog = new ApplyBacklog();
     private volatile SpacePolicy policy = SpacePolicy.NONE;
-    private volatile long heapBytes = Runtime.getRuntime().maxMemory();
+    private volatile long heapBytes = MemoryPlan.OF_PROCESS.heapBytes();
 
     AppendGuard(RaftServer server, Transport transport) {
         this.server = server;

@@ -3,6 +3,7 @@ package kvstore.cluster.ratis;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import kvstore.base.MemoryPlan;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
@@ -14,16 +15,14 @@ final class ApplyBacklog {
     /** The entry's objects, its index in the log, and its transaction context. */
     private static final long OVERHEAD_BYTES_PER_ENTRY = 1 << 10;
 
-    /** The backlogs of all groups together may take an eighth of the heap, and one more message each. */
-    private static final int HEAP_DIVISOR = 8;
-
     private final Deque<Message> messages = new ArrayDeque<>();
     private long bytes;
 
     private record Message(long lastIndex, long bytes) {}
 
+    /** Returns one group's share, which it may exceed by one message. */
     static long limitBytes(long heapBytes, int groups) {
-        return heapBytes / HEAP_DIVISOR / Math.max(1, groups);
+        return MemoryPlan.ofHeap(heapBytes).applyBacklogBytes() / Math.max(1, groups);
     }
 
     /** Records entries that have been appended. They replace any that were recorded from their first index on. */

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
+import kvstore.base.MemoryPlan;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.io.Disk;
@@ -128,8 +129,7 @@ final class LogRetention {
     private boolean needsFlush(List<LogSegment> segments) throws IOException {
         long unflushed = machine.durableIndex() + 1;
         long closedEntries = segments.isEmpty() ? 0 : segments.getLast().first() - unflushed;
-        return closedEntries
-                        > RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount())
+        return closedEntries > RetentionLimit.entriesPerGroup(MemoryPlan.OF_PROCESS.heapBytes(), receiver.groupCount())
                 || isTooLong(
                         bytes(from(unflushed, segments)),
                         MAX_MEMTABLES * options.memtableBytes(),
@@ -181,7 +181,7 @@ final class LogRetention {
     /** Returns the first entry to retain for other members, or {@link Long#MAX_VALUE} if there is none. */
     private long firstRetained(List<LogSegment> segments, long durable) throws IOException {
         Optional<DiskSpace> space = options.disk().space(directory);
-        long heapBytes = Runtime.getRuntime().maxMemory();
+        long heapBytes = MemoryPlan.OF_PROCESS.heapBytes();
         long entries = RetentionLimit.entriesPerGroup(heapBytes, receiver.groupCount());
         long first = Long.MAX_VALUE;
 

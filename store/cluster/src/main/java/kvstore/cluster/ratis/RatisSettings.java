@@ -3,6 +3,7 @@ package kvstore.cluster.ratis;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import kvstore.base.MemoryPlan;
 import kvstore.cluster.contacts.ClusterTiming;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -16,9 +17,9 @@ final class RatisSettings {
     /**
      * The size of a log segment. Only whole segments are purged, and never the newest. Ratis keeps the newest segment
      * in memory and caches as much again of older ones, so a node with replicas of nine groups needs up to eighteen
-     * times this size. A heap below 400 MiB therefore gets smaller segments.
+     * times this size. A heap below 800 MiB therefore gets smaller segments.
      */
-    static final long SEGMENT_BYTES = Math.min(4 << 20, Runtime.getRuntime().maxMemory() / 100);
+    static final long SEGMENT_BYTES = MemoryPlan.OF_PROCESS.logSegmentBytes();
 
     /**
      * Preallocation step. Kept small, because appends wait while the zeros are written and many groups may start

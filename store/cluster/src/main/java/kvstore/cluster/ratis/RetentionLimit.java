@@ -1,6 +1,7 @@
 package kvstore.cluster.ratis;
 
 import java.util.Optional;
+import kvstore.base.MemoryPlan;
 import kvstore.io.DiskSpace;
 
 /**
@@ -15,9 +16,6 @@ record RetentionLimit(long bytes, long entries) {
     /** Ratis indexes every entry on the heap, even if its content is only on disk. Measured with Ratis 3.3.0. */
     private static final long HEAP_BYTES_PER_ENTRY = 320;
 
-    /** The retained entries of all groups together may take an eighth of the heap. */
-    private static final int HEAP_DIVISOR = 8;
-
     /** A tenth of the disk stays free, up to this size: twice the default threshold at which puts are rejected. */
     private static final long MAX_RESERVE_BYTES = 10L << 30;
 
@@ -25,12 +23,12 @@ record RetentionLimit(long bytes, long entries) {
 
     /** Returns one group's share of the entries that a node may retain. */
     static long entriesPerGroup(long heapBytes, int groups) {
-        return heapBytes / HEAP_DIVISOR / HEAP_BYTES_PER_ENTRY / Math.max(1, groups);
+        return MemoryPlan.ofHeap(heapBytes).logIndexBytes() / HEAP_BYTES_PER_ENTRY / Math.max(1, groups);
     }
 
-    /** Returns how many entries all damaged replicas of a node may keep until they are repaired: a quarter of the heap. */
+    /** Returns how many entries all damaged replicas of a node may keep until they are repaired: the whole share. */
     static long pinnedEntries(long heapBytes) {
-        return 2 * entriesPerGroup(heapBytes, 1);
+        return entriesPerGroup(heapBytes, 1);
     }
 
     /** Returns the limit for an absent or slow member. Beyond the size of a snapshot, the snapshot is cheaper. */

@@ -21,7 +21,7 @@ import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Step;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import org.junit.jupiter.api.Test;

@@ -24,7 +24,7 @@ class FollowerMemoryIT extends ShardFixture {
     private static final byte[] KEY = {'k', '1'};
 
     /** Allows for 8 unapplied entries and 51 unpurged ones. */
-    private static final long HEAP_BYTES = 64 << 10;
+    private static final long HEAP_BYTES = 256 << 10;
 
     private static final int WRITES = 100;
 

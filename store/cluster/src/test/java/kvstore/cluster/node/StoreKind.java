@@ -11,10 +11,10 @@ import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.KvServer;
 import kvstore.net.ServedStore;
+import kvstore.net.server.QuorumReads;
 import kvstore.replication.Following;
 import kvstore.replication.LeaderOptions;
 import kvstore.replication.LeadingStore;
-import kvstore.replication.QuorumReads;
 import kvstore.replication.RemoteLeader;
 import kvstore.replication.ReplicationEndpoint;
 import kvstore.replication.Standby;
@@ -71,7 +71,7 @@ enum StoreKind {
         LeaderOptions synchronous = LeaderOptions.defaults().withConfirmations(1);
         LeadingStore primary =
                 keep(LeadingStore.open(open("leveled", options), DIRECTORY, options, synchronous), opened);
-        QuorumReads service = new QuorumReads(keep(new ServedStore(primary, "leveled"), opened), primary);
+        QuorumReads service = new QuorumReads(keep(new ServedStore(primary, "leveled"), opened), primary::confirmLead);
         ReplicationEndpoint endpoint = new ReplicationEndpoint(primary);
         KvServer server = keep(KvServer.start(service, "127.0.0.1", 0, endpoint), opened);
         opened.push(endpoint);

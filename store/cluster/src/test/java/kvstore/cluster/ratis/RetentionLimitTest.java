@@ -29,22 +29,22 @@ class RetentionLimitTest {
 
     @Test
     void logForASnapshotReceiverIsNoLargerThanTheFreeSpace() {
-        assertThat(RetentionLimit.forSnapshotReceiver(disk(70, 1_000), 512 << 20, 1))
+        assertThat(RetentionLimit.forSnapshotReceiver(disk(70, 1_000), 1 << 30, 1))
                 .isEqualTo(new RetentionLimit(70 << 20, 209_715));
     }
 
     @Test
     void groupsWithSnapshotReceiversShareTheFreeSpaceAndTheHeap() {
-        RetentionLimit limit = RetentionLimit.forSnapshotReceiver(disk(50_000, 200_000), 512 << 20, 2);
+        RetentionLimit limit = RetentionLimit.forSnapshotReceiver(disk(50_000, 200_000), 1 << 30, 2);
 
         assertThat(limit).isEqualTo(new RetentionLimit(25_000L << 20, 104_857));
         assertThat(limit.forAbsentMember().bytes()).isEqualTo(1 << 30);
     }
 
     @Test
-    void groupsShareAnEighthOfTheHeap() {
-        assertThat(RetentionLimit.entriesPerGroup(512 << 20, 1)).isEqualTo(209_715);
-        assertThat(RetentionLimit.entriesPerGroup(512 << 20, 8)).isEqualTo(26_214);
+    void groupsShareASixteenthOfTheHeap() {
+        assertThat(RetentionLimit.entriesPerGroup(1 << 30, 1)).isEqualTo(209_715);
+        assertThat(RetentionLimit.entriesPerGroup(1 << 30, 8)).isEqualTo(26_214);
     }
 
     private static Optional<DiskSpace> disk(long freeMegabytes, long sizeMegabytes) {

@@ -2,9 +2,9 @@ package kvstore.etcd.server;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import kvstore.net.http.ReadThrottle;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Leases;
-import kvstore.net.link.Listeners;
+import kvstore.net.listen.Listeners;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
 
 /**
  * Charges the request bodies of one HTTP connection to the input pool, and stops reading while that is full and another

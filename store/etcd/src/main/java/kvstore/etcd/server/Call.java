@@ -18,11 +18,11 @@ import kvstore.net.Caller;
 import kvstore.net.http.GrpcHttpPort;
 import kvstore.net.http.ReadThrottle;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.IncomingRequest;
-import kvstore.net.link.Leases;
-import kvstore.net.link.Listeners;
-import kvstore.net.link.StreamControl;
-import kvstore.net.link.StreamMonitor;
+import kvstore.net.listen.IncomingRequest;
+import kvstore.net.listen.Listeners;
+import kvstore.net.listen.StreamControl;
+import kvstore.net.listen.StreamMonitor;
+import kvstore.net.memory.Leases;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -21,13 +21,14 @@ import kvstore.etcd.v3.ProclaimRequest;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.net.http.ReadThrottle;
-import kvstore.net.link.CallQuota;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.MemoryBudget;
-import kvstore.net.link.StreamMonitor;
+import kvstore.net.listen.CallQuota;
+import kvstore.net.listen.StreamMonitor;
+import kvstore.net.memory.Allowance;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 
 /**
  * Admission control for calls and their requests. A request is charged to the input pool of the {@link MemoryBudget}, and
@@ -49,9 +50,9 @@ final class CallLimits {
     private final CallQuota longLived;
     private final LimitLog log;
 
-    CallLimits(Leases leases, long longLivedBytes, LimitLog log) {
+    CallLimits(Leases leases, Allowance longLivedMemory, LimitLog log) {
         this.leases = leases;
-        this.longLived = new CallQuota(longLivedBytes);
+        this.longLived = new CallQuota(longLivedMemory);
         this.log = log;
     }
 

@@ -24,10 +24,11 @@ import kvstore.net.Address;
 import kvstore.net.http.GrpcHttpPort;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.Failures;
-import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.Workers;
+import kvstore.net.memory.Allowance;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.production.node.Supervision;
 import kvstore.production.settings.SettingsClient;
 import org.slf4j.Logger;
@@ -61,7 +62,7 @@ public final class EtcdServer implements Closeable {
             Supervision supervision,
             int portNumber,
             Encryption encryption,
-            long heapBytes,
+            Allowance connections,
             MemoryBudget budget,
             LimitLog log)
             throws IOException {
@@ -70,12 +71,12 @@ public final class EtcdServer implements Closeable {
         Identity identity = new Identity(clusterNode.status(), host::term);
         this.leases = new Leases(budget);
         this.backend = new Backend(host, node::knowsSettings);
-        WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8, log);
+        WatchHub hub = new WatchHub(backend, this::dispatchWatches, connections.part(connections.limit() / 2), log);
         this.dispatcher = new Dispatcher(
                 supervision,
                 identity,
                 leases,
-                new CallLimits(leases, heapBytes / 4, log),
+                new CallLimits(leases, connections, log),
                 log,
                 backend.bulk(),
                 () -> host.leader().isPresent(),
@@ -102,7 +103,7 @@ public final class EtcdServer implements Closeable {
                         MAX_MESSAGE_BYTES,
                         Dispatcher.OPEN_METHODS,
                         connection -> JsonGateway.serve(connection, dispatcher, leases, health, metrics)),
-                heapBytes,
+                connections,
                 budget,
                 log);
         this.url = (encryption.certificates().isPresent() ? "https://" : "http://")
@@ -132,7 +133,7 @@ public final class EtcdServer implements Closeable {
                 supervision,
                 port,
                 encryption,
-                Runtime.getRuntime().maxMemory(),
+                Allowance.OF_CONNECTIONS,
                 MemoryBudget.OF_PROCESS,
                 new LimitLog(LOG::warn));
     }

@@ -29,7 +29,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.net.http.GrpcHttpPort;
-import kvstore.net.link.StreamMonitor;
+import kvstore.net.listen.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 
 /**

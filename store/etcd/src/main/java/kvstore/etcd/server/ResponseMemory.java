@@ -7,10 +7,10 @@ import java.util.function.Supplier;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 
 /**
  * Charges what one call reads, and its responses until the client has read them, to the work pool of the {@link

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import kvstore.base.MemoryPlan;
 import kvstore.etcd.mvcc.BulkReader.LeaseConsumer;
 import kvstore.etcd.mvcc.BulkReader.VersionConsumer;
 import kvstore.etcd.v3.KeyValue;
@@ -87,7 +88,7 @@ public final class SnapshotReader implements Closeable {
 
     /** Reads the latest version of each key that is not deleted, in no particular order. */
     public void readKeys(VersionConsumer consumer) throws IOException {
-        LatestVersions.select(this::readHistory, Runtime.getRuntime().maxMemory() / 8, consumer);
+        LatestVersions.select(this::readHistory, MemoryPlan.OF_PROCESS.importBytes(), consumer);
     }
 
     private void readHistory(VersionConsumer consumer) throws IOException {

@@ -21,6 +21,7 @@ import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.Event;
 import kvstore.net.link.LimitLog;
+import kvstore.net.memory.Allowance;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,7 @@ public final class WatchHub {
 
     private final Replica replica;
     private final Executor dispatcher;
-    private final long maxSubscribedBytes;
+    private final Allowance memory;
     private final LimitLog log;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private volatile long subscribedBytes;
@@ -98,12 +99,12 @@ public final class WatchHub {
 
     /**
      * @param dispatcher runs one task at a time, and may block on the disk
-     * @param maxSubscribedBytes the memory for all subscriptions
+     * @param memory the memory for all subscriptions
      */
-    public WatchHub(Replica replica, Executor dispatcher, long maxSubscribedBytes, LimitLog log) {
+    public WatchHub(Replica replica, Executor dispatcher, Allowance memory, LimitLog log) {
         this.replica = replica;
         this.dispatcher = dispatcher;
-        this.maxSubscribedBytes = maxSubscribedBytes;
+        this.memory = memory;
         this.log = log;
     }
 
@@ -116,7 +117,7 @@ public final class WatchHub {
      */
     public synchronized Subscription subscribe(KeySpan span, long from, Runnable listener) {
         Subscription subscription = new Subscription(span, from, listener);
-        if (subscribedBytes + subscription.bytes() > maxSubscribedBytes) {
+        if (!memory.tryTake(subscription.bytes())) {
             log.warn("an etcd watch was rejected, because the memory for watches is full: bytes={}", subscribedBytes);
             throw EtcdError.TOO_MANY_REQUESTS.exception();
         }
@@ -142,6 +143,7 @@ public final class WatchHub {
         Group sameSpan = spans.get(subscription.span);
         if (sameSpan != null && sameSpan.members.remove(subscription)) {
             subscribedBytes = subscribedBytes - subscription.bytes();
+            memory.add(-subscription.bytes());
             if (sameSpan.members.isEmpty()) {
                 spans.remove(subscription.span);
             }

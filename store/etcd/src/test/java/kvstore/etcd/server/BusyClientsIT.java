@@ -26,11 +26,12 @@ import kvstore.etcd.v3.KVGrpc;
 import kvstore.etcd.v3.MemberListRequest;
 import kvstore.etcd.v3.WatchGrpc;
 import kvstore.net.Address;
-import kvstore.net.link.CallQuota;
+import kvstore.net.link.Channels;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.Listeners;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.listen.CallQuota;
+import kvstore.net.memory.Allowance;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -76,7 +77,7 @@ class BusyClientsIT {
                 node.supervision(),
                 0,
                 Encryption.NONE,
-                megabytes << 20,
+                new Allowance((megabytes << 20) / 4),
                 new MemoryBudget((megabytes << 20) / 4),
                 new LimitLog(warnings::add));
         busy = EtcdClient.to(server.url());
@@ -160,7 +161,7 @@ class BusyClientsIT {
     void watchStreamsDoNotUseUpTheCallsOfTheirConnection() throws Exception {
         serveWithHeap(512);
 
-        assertThat(openWatchStreams(Listeners.MAX_CALLS + 50)).isEqualTo(Listeners.MAX_CALLS + 50);
+        assertThat(openWatchStreams(Channels.MAX_CALLS + 50)).isEqualTo(Channels.MAX_CALLS + 50);
 
         assertBurstSucceeds(1, put("after", "1").build());
     }
@@ -170,7 +171,7 @@ class BusyClientsIT {
         serveWithHeap(512);
         assertBurstSucceeds(1, put("connected", "1").build());
 
-        var _ = open(Listeners.MAX_CALLS - 1, KVGrpc.getPutMethod());
+        var _ = open(Channels.MAX_CALLS - 1, KVGrpc.getPutMethod());
         assertBurstSucceeds(2, put("queued", "1").build());
 
         awaitWarning("its limit of concurrent calls");

@@ -47,7 +47,8 @@ import kvstore.net.Address;
 import kvstore.net.http.HttpClients;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.Allowance;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -100,7 +101,8 @@ class LargeResponsesIT {
         LimitLog log = new LimitLog(warnings::add);
         MemoryBudget budget =
                 new MemoryBudget(HEAP_BYTES / 4, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), log);
-        server = new EtcdServer(node.node(), node.supervision(), 0, Encryption.NONE, HEAP_BYTES, budget, log);
+        server = new EtcdServer(
+                node.node(), node.supervision(), 0, Encryption.NONE, new Allowance(HEAP_BYTES / 4), budget, log);
         client = EtcdClient.to(server.url());
     }
 

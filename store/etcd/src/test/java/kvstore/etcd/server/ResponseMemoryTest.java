@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kvstore.etcd.mvcc.EtcdError;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.Workers;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
 /** How reads share the memory budget. */

@@ -40,10 +40,11 @@ import kvstore.etcd.v3.RangeResponse;
 import kvstore.net.Address;
 import kvstore.net.http.HttpClients;
 import kvstore.net.link.Encryption;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Leases;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.Allowance;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -95,7 +96,7 @@ class SmallBudgetIT {
                 node.supervision(),
                 0,
                 Encryption.NONE,
-                4L * BUDGET_BYTES,
+                new Allowance(BUDGET_BYTES),
                 budget,
                 new LimitLog(warning -> {}));
         client = EtcdClient.to(server.url());

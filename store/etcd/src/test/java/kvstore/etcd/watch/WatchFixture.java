@@ -20,6 +20,7 @@ import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
 import kvstore.net.link.LimitLog;
+import kvstore.net.memory.Allowance;
 import org.junit.jupiter.api.AutoClose;
 
 /** Watch streams, their hub and a replica, all on the test's thread. */
@@ -62,7 +63,7 @@ abstract class WatchFixture {
     final Queue<Runnable> dispatches = new ArrayDeque<>();
     final Queue<Runnable> scans = new ArrayDeque<>();
     final List<String> warnings = new ArrayList<>();
-    final WatchHub hub = new WatchHub(observed, dispatches::add, 100_000, new LimitLog(warnings::add));
+    final WatchHub hub = new WatchHub(observed, dispatches::add, new Allowance(100_000), new LimitLog(warnings::add));
     SharedScan scan = new SharedScan(observed, scans::add);
     final Client client = new Client();
 

@@ -23,6 +23,7 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.base.MemoryPlan;
 import kvstore.cluster.state.Directories;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.ExtensionState;
@@ -102,7 +103,7 @@ final class BackupLoader {
     }
 
     private static int readerCount() {
-        long fitting = Runtime.getRuntime().maxMemory() / READER_BYTES;
+        long fitting = MemoryPlan.OF_PROCESS.heapBytes() / READER_BYTES;
         return (int) Math.max(1, Math.min(MAX_READERS, fitting));
     }
 

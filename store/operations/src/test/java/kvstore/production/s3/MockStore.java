@@ -19,8 +19,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
-import kvstore.net.link.Listeners;
 import kvstore.net.link.Sockets;
+import kvstore.net.listen.Listeners;
 
 /**
  * An in-memory S3 bucket on loopback, with fault injection. It does not verify signatures, and its listings have short

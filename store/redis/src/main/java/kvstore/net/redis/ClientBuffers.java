@@ -5,8 +5,8 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Listeners;
+import kvstore.net.listen.Listeners;
+import kvstore.net.memory.Lease;
 
 /**
  * Charges the commands and the unread replies of one Redis connection to the memory budget, and decides when reading

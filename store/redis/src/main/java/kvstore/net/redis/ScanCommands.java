@@ -15,7 +15,7 @@ import kvstore.Snapshot;
 import kvstore.net.Claim;
 import kvstore.net.StoreService;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.Lease;
+import kvstore.net.memory.Lease;
 import kvstore.net.redis.Command.Keys;
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kvstore.KeyRange;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;

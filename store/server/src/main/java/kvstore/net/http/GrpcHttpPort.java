@@ -19,22 +19,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import kvstore.base.MemoryPlan;
 import kvstore.net.Address;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
-import kvstore.net.ClientLimit;
 import kvstore.net.link.BasicLogin;
+import kvstore.net.link.Channels;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.Listeners;
-import kvstore.net.link.ListeningChannel;
-import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.NetworkThread;
-import kvstore.net.link.StreamControl;
 import kvstore.net.link.Timeouts;
 import kvstore.net.link.TlsAcceptor;
-import kvstore.net.link.UnauthenticatedCallLimits;
 import kvstore.net.link.Workers;
+import kvstore.net.listen.ClientLimit;
+import kvstore.net.listen.Listeners;
+import kvstore.net.listen.ListeningChannel;
+import kvstore.net.listen.StreamControl;
+import kvstore.net.listen.UnauthenticatedCallLimits;
+import kvstore.net.memory.Allowance;
+import kvstore.net.memory.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,12 +53,12 @@ public final class GrpcHttpPort implements Closeable {
     private static final int SECONDS_TO_DRAIN = 2;
 
     /** In order of preference: a client that offers several is an HTTP client, because gRPC offers only HTTP/2. */
-    private static final String[] PROTOCOLS = {"http/1.1", "http/1.0", Listeners.HTTP_2};
+    private static final String[] PROTOCOLS = {"http/1.1", "http/1.0", Channels.HTTP_2};
 
     private final Encryption encryption;
     private final ClientLimit limit;
     private final Consumer<Channel> http;
-    private final long heapBytes;
+    private final long throttleBytes;
     private final LimitLog log;
     private final Server server;
     private final HealthStatusManager health = new HealthStatusManager();
@@ -77,14 +80,14 @@ public final class GrpcHttpPort implements Closeable {
      * Starts listening.
      *
      * @param port 0 for any free port
-     * @param heapBytes the heap size, of which the limits are fractions
+     * @param openCalls the memory for calls that stay open
      */
     public GrpcHttpPort(
             String host,
             int port,
             Encryption encryption,
             Protocol protocol,
-            long heapBytes,
+            Allowance openCalls,
             MemoryBudget budget,
             LimitLog log)
             throws IOException {
@@ -92,7 +95,7 @@ public final class GrpcHttpPort implements Closeable {
         this.encryption = encryption;
         this.limit = new ClientLimit(MAX_CLIENTS, protocol.name);
         this.http = protocol.http;
-        this.heapBytes = heapBytes;
+        this.throttleBytes = MemoryPlan.inputBytes(budget.limit()) / 4;
         this.log = log;
         EventLoopGroup loops = NetworkThread.ofForwarding();
         // gRPC's handshake timeout and pings would close HTTP/1 connections.
@@ -106,11 +109,11 @@ public final class GrpcHttpPort implements Closeable {
                 .permitKeepAliveTime(Timeouts.PING_SERVER.toMillis() / 4, TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .maxInboundMessageSize(protocol.maxMessageBytes)
-                .maxConcurrentCallsPerConnection(Listeners.MAX_CALLS)
+                .maxConcurrentCallsPerConnection(Channels.MAX_CALLS)
                 .addTransportFilter(new ConnectionFilter())
                 .addService(health.getHealthService())
                 .addStreamTracerFactory(new UnauthenticatedCallLimits(
-                        call -> call.get(CONNECTION), protocol.openMethods, heapBytes, log))
+                        call -> call.get(CONNECTION), protocol.openMethods, openCalls, log))
                 .fallbackHandlerRegistry(protocol.grpc)
                 .directExecutor()
                 .build();
@@ -124,7 +127,7 @@ public final class GrpcHttpPort implements Closeable {
     private void accepted(Channel connection) {
         Listeners.pingWhenSilent(connection, Timeouts.PING_CLIENT);
         TlsAcceptor.addTo(connection, encryption, PROTOCOLS);
-        ReadThrottle.addTo(connection, heapBytes / 64, log);
+        ReadThrottle.addTo(connection, throttleBytes, log);
         connection.pipeline().addLast(new HttpDetector(http, log));
         List<@Nullable SocketAddress> ends = Arrays.asList(connection.localAddress(), connection.remoteAddress());
         connections.put(ends, connection);

@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kvstore.net.link.LimitLog;
-import kvstore.net.link.StreamMonitor;
+import kvstore.net.listen.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -28,12 +28,12 @@ import kvstore.base.Reasons;
 import kvstore.net.Address;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
-import kvstore.net.ClientLimit;
 import kvstore.net.link.BasicLogin;
 import kvstore.net.link.Encryption;
-import kvstore.net.link.Listeners;
 import kvstore.net.link.NetworkThread;
 import kvstore.net.link.TlsAcceptor;
+import kvstore.net.listen.ClientLimit;
+import kvstore.net.listen.Listeners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

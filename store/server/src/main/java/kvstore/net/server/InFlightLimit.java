@@ -1,6 +1,6 @@
 package kvstore.net.server;
 
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.MemoryBudget;
 
 /**
  * An adaptive limit on a client's requests in flight. A request counts until its reply has been sent. The limit keeps the

@@ -10,9 +10,9 @@ import io.grpc.ServerInterceptor;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import java.util.Objects;
 import kvstore.net.link.Authentication;
-import kvstore.net.link.Leases;
 import kvstore.net.link.NetworkThread;
-import kvstore.net.link.StreamControl;
+import kvstore.net.listen.StreamControl;
+import kvstore.net.memory.Leases;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Requests;
 

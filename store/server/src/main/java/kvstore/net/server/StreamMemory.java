@@ -2,9 +2,9 @@ package kvstore.net.server;
 
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Leases;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 
 /**
  * Charges the input and the unread replies of one gRPC call to the memory budget.

@@ -12,8 +12,8 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.NetworkThread;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.StoreGrpc;
 

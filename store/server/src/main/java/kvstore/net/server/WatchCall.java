@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
-import kvstore.net.link.Lease;
+import kvstore.net.memory.Lease;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;

@@ -6,8 +6,8 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.internal.WriteBatchInternal;
-import kvstore.net.link.MemoryBudget;
 import kvstore.net.link.MessageSizes;
+import kvstore.net.memory.MemoryBudget;
 
 /** Deletes all keys of a store in one batch. Nothing else may write to the store meanwhile. */
 final class Clearing {

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import kvstore.base.MemoryPlan;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecentChanges {
     /** The history budget of a process; smaller if the heap is small. */
-    public static final long MAX_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+    public static final long MAX_BYTES = MemoryPlan.OF_PROCESS.watchHistoryBytes();
 
     private static final ChangesMemory OF_PROCESS = new ChangesMemory(MAX_BYTES);
 

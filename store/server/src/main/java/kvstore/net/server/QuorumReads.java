@@ -1,4 +1,4 @@
-package kvstore.replication;
+package kvstore.net.server;
 
 import java.io.IOException;
 import java.util.List;
@@ -7,17 +7,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kvstore.Snapshot;
+import kvstore.base.MemoryPlan;
 import kvstore.net.RefusedException;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.DroppedReply;
 import kvstore.net.link.Failures;
-import kvstore.net.link.Lease;
-import kvstore.net.link.Leases;
-import kvstore.net.link.MemoryBudget;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
@@ -37,19 +38,21 @@ public final class QuorumReads implements StoreService {
             "too few standbys answer, so this server may have been replaced; ask again later, or ask the new leader";
 
     private final StoreService service;
-    private final LeadingStore store;
+    private final Supplier<CompletableFuture<@Nullable Void>> confirmLead;
 
     /** For unconfirmed values. The budget is separate, because a caller may hold work memory while it waits for them. */
     private final Leases unconfirmed;
 
-    public QuorumReads(StoreService service, LeadingStore store) {
-        this(service, store, new Leases(new MemoryBudget(MemoryBudget.OF_PROCESS.limit() / 4)));
+    /** @param confirmLead completes once enough standbys have confirmed this server's leadership */
+    public QuorumReads(StoreService service, Supplier<CompletableFuture<@Nullable Void>> confirmLead) {
+        this(service, confirmLead, new Leases(new MemoryBudget(MemoryPlan.OF_PROCESS.quorumReadBytes())));
     }
 
-    QuorumReads(StoreService service, LeadingStore store, Leases unconfirmed) {
+    public QuorumReads(
+            StoreService service, Supplier<CompletableFuture<@Nullable Void>> confirmLead, Leases unconfirmed) {
         this.unconfirmed = unconfirmed;
         this.service = service;
-        this.store = store;
+        this.confirmLead = confirmLead;
     }
 
     @Override
@@ -59,7 +62,7 @@ public final class QuorumReads implements StoreService {
 
     @Override
     public StoreService asShard() {
-        return new QuorumReads(service.asShard(), store, unconfirmed);
+        return new QuorumReads(service.asShard(), confirmLead, unconfirmed);
     }
 
     @Override
@@ -134,7 +137,7 @@ public final class QuorumReads implements StoreService {
     }
 
     private CompletableFuture<@Nullable Void> confirmed() {
-        return store.confirmLead().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return confirmLead.get().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static Reply refused(long id) {

@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -6,7 +6,6 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.function.Consumer;
-import kvstore.net.ClientLimit;
 
 /**
  * Enforces the connection limit of a server, because gRPC has none. Excess connections are closed

@@ -1,16 +1,17 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.util.stream.IntStream;
+import kvstore.net.memory.Allowance;
 import org.junit.jupiter.api.Test;
 
 class CallQuotaTest {
     private static final int SHARED = 5;
 
-    private final CallQuota quota = new CallQuota((long) SHARED * CallQuota.CALL_BYTES);
+    private final CallQuota quota = new CallQuota(new Allowance((long) SHARED * CallQuota.CALL_BYTES));
     private final Channel busy = new EmbeddedChannel();
     private final Channel other = new EmbeddedChannel();
 

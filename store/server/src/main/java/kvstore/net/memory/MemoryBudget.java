@@ -1,5 +1,6 @@
-package kvstore.net.link;
+package kvstore.net.memory;
 
+import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -9,6 +10,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import kvstore.base.MemoryPlan;
+import kvstore.net.link.Callbacks;
+import kvstore.net.link.LimitLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemoryBudget {
     /** The budget of the servers in this process. */
-    public static final MemoryBudget OF_PROCESS = ofHeap(Runtime.getRuntime().maxMemory());
+    public static final MemoryBudget OF_PROCESS =
+            of(new MemoryPlan(MemoryPlan.OF_PROCESS.heapBytes(), PlatformDependent.maxDirectMemory()));
 
     /** While others wait, a client that transfers nothing for this many ticks is disconnected. */
     static final int STALL_TICKS = 5;
@@ -72,14 +77,8 @@ public final class MemoryBudget {
         }
     }
 
-    /**
-     * A large value also enlarges three memtables and the buffers of a flush and a compaction, which no request holds. So
-     * a write may have only a tenth of the spare heap, but always as much as a cluster accepts.
-     */
-    private static MemoryBudget ofHeap(long heapBytes) {
-        // About 64 MiB go to fixed structures, and to the free space that the collector needs.
-        long spareBytes = Math.max(heapBytes / 2, heapBytes - (64 << 20));
-        return new MemoryBudget(Math.min(heapBytes / 4, spareBytes / 3), Math.max(4 << 20, spareBytes / 10));
+    private static MemoryBudget of(MemoryPlan plan) {
+        return new MemoryBudget(plan.workBytes(), plan.maxRequestBytes());
     }
 
     /** Creates a budget whose work pool has this size. */
@@ -109,8 +108,8 @@ public final class MemoryBudget {
         this.nextTick = nextTick;
         this.log = log;
         this.work = new Pool(limit);
-        this.input = new Pool(limit / 4);
-        this.small = new Pool(limit / 8);
+        this.input = new Pool(MemoryPlan.inputBytes(limit));
+        this.small = new Pool(MemoryPlan.reserveBytes(limit));
     }
 
     /** Returns the most work memory that one request can get. */

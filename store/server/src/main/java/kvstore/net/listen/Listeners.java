@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import com.sun.net.httpserver.HttpServer;
 import io.grpc.ServerBuilder;
@@ -16,22 +16,26 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
 import kvstore.net.Address;
-import kvstore.net.ClientLimit;
+import kvstore.net.link.Authentication;
+import kvstore.net.link.Channels;
+import kvstore.net.link.Encryption;
+import kvstore.net.link.LimitLog;
+import kvstore.net.link.MessageSizes;
+import kvstore.net.link.Timeouts;
+import kvstore.net.link.TlsAcceptor;
+import kvstore.net.memory.Allowance;
+import kvstore.net.memory.MemoryBudget;
 import org.slf4j.LoggerFactory;
 
 /** Factories for listening servers, with keepalive to detect dead clients. */
 public final class Listeners {
-    public static final String HTTP_2 = "h2";
-
     private static final int BACKLOG = 1024;
     private static final int REDIS_PINGS = 3;
-
-    /** The limit on concurrent calls per connection. gRPC clients learn it and queue further calls. */
-    public static final int MAX_CALLS = 10_000;
 
     private Listeners() {}
 
@@ -60,9 +64,12 @@ public final class Listeners {
                 .keepAliveTimeout(Timeouts.PING_CLIENT.toMillis() / 2, TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(Timeouts.PING_SERVER.toMillis() / 2, TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .maxConcurrentCallsPerConnection(MAX_CALLS)
+                .maxConcurrentCallsPerConnection(Channels.MAX_CALLS)
                 .directExecutor();
-        return authentication.limitStrangers(server, log);
+        return authentication.isEncrypted()
+                ? server.addStreamTracerFactory(new UnauthenticatedCallLimits(
+                        authentication::connectionOf, List.of(), Allowance.OF_CONNECTIONS, log))
+                : server;
     }
 
     /**

@@ -1,4 +1,6 @@
-package kvstore.net.link;
+package kvstore.net.listen;
+
+import kvstore.net.memory.Lease;
 
 /**
  * The only request of a gRPC call, while it arrives. Its client may send more than the first window only after the input

@@ -1,4 +1,4 @@
-package kvstore.net;
+package kvstore.net.listen;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.net.link.LimitLog;

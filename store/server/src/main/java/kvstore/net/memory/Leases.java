@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.memory;
 
 /** Creates the leases of one server, and releases the remaining ones when that server stops. Thread-safe. */
 public final class Leases implements AutoCloseable {

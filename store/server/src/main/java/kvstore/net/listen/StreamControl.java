@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -16,6 +16,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import kvstore.base.MemoryPlan;
+import kvstore.net.memory.Lease;
+import kvstore.net.memory.Leases;
+import kvstore.net.memory.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +42,6 @@ public final class StreamControl extends ServerStreamTracer {
     private static final int FIRST_WINDOWS_PER_POOL = 8 << 10;
 
     private static final int MIN_CONNECTION_WINDOW_BYTES = 1 << 20;
-
-    /** The number of clients' streams that can all have the widest window. */
-    private static final int WIDEST_STREAMS = 64;
 
     private static final Context.Key<StreamControl> CURRENT = Context.key("kvstore.stream");
 
@@ -81,8 +82,7 @@ public final class StreamControl extends ServerStreamTracer {
     public static NettyServerBuilder addTo(
             NettyServerBuilder server, Function<Attributes, @Nullable Channel> connections, MemoryBudget budget) {
         int first = Math.clamp(budget.limit() / FIRST_WINDOWS_PER_POOL, Lease.GRANULE_BYTES, MAX_FIRST_WINDOW_BYTES);
-        Port port =
-                new Port(connections, first, Math.clamp(budget.limit() / 128, 64 << 10, 8 << 20), new AtomicInteger());
+        Port port = new Port(connections, first, MemoryPlan.windowBytes(budget.limit()), new AtomicInteger());
         return server.flowControlWindow(first).addStreamTracerFactory(new Factory() {
             @Override
             public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
@@ -197,8 +197,9 @@ public final class StreamControl extends ServerStreamTracer {
             return;
         }
         isSuspended = suspends;
-        int rivals = sharesWindows ? Math.max(WIDEST_STREAMS, port.wideStreams.get()) : WIDEST_STREAMS;
-        int wide = Math.max(2 * port.firstWindowBytes, port.maxWindowBytes * WIDEST_STREAMS / rivals);
+        int rivals =
+                sharesWindows ? Math.max(MemoryPlan.WIDEST_STREAMS, port.wideStreams.get()) : MemoryPlan.WIDEST_STREAMS;
+        int wide = Math.max(2 * port.firstWindowBytes, port.maxWindowBytes * MemoryPlan.WIDEST_STREAMS / rivals);
         setWindow(suspends ? 0 : isWide ? wide : port.firstWindowBytes);
     }
 

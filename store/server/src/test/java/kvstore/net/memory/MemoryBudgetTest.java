@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import kvstore.net.link.LimitLog;
 import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {

@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -15,6 +15,8 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import kvstore.net.link.Channels;
+import kvstore.net.link.LimitLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +55,7 @@ public final class StreamMonitor extends ChannelOutboundHandlerAdapter {
     }
 
     /**
-     * Raises a connection's limit of {@link Listeners#MAX_CALLS} by about its number of long-lived calls. A client would
+     * Raises a connection's limit of {@link Channels#MAX_CALLS} by about its number of long-lived calls. A client would
      * otherwise queue all further calls behind those forever. Does nothing for HTTP/1.
      */
     public static void exemptFromLimit(Channel connection, int longLivedCalls) {
@@ -61,8 +63,7 @@ public final class StreamMonitor extends ChannelOutboundHandlerAdapter {
         if (monitor != null && longLivedCalls >= monitor.extraCalls + EXTRA_CALLS_STEP) {
             monitor.extraCalls = longLivedCalls;
             ChannelHandlerContext http2 = connection.pipeline().context(Http2ConnectionHandler.class);
-            Http2Settings raised =
-                    new Http2Settings().maxConcurrentStreams((long) Listeners.MAX_CALLS + longLivedCalls);
+            Http2Settings raised = new Http2Settings().maxConcurrentStreams((long) Channels.MAX_CALLS + longLivedCalls);
             var _ = ((Http2ConnectionHandler) http2.handler())
                     .encoder()
                     .writeSettings(http2, raised, http2.newPromise());

@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.memory;
 
 import org.jspecify.annotations.Nullable;
 
@@ -81,13 +81,13 @@ public final class Lease implements AutoCloseable {
      * As {@link #mayReceive}, but if the answer is yes, also charges what the client may send next. Never shrinks,
      * because the client keeps a window that it was given.
      */
-    boolean tryReceive(long receivedBytes, long windowBytes, Runnable onTurn) {
+    public boolean tryReceive(long receivedBytes, long windowBytes, Runnable onTurn) {
         long held = Math.max(bytes, Math.max(GRANULE_BYTES, counted(receivedBytes)));
         return budget.tryReceive(this, held, Math.max(held, counted(receivedBytes + windowBytes)), onTurn);
     }
 
     /** Releases the bytes of a complete request, unless it has the turn to exceed the input pool. */
-    void releaseUnlessInTurn() {
+    public void releaseUnlessInTurn() {
         if (bytes > 0) {
             budget.releaseUnlessInTurn(this);
         }
@@ -121,7 +121,7 @@ public final class Lease implements AutoCloseable {
         return silentTicks;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return isClosed || owner.isClosed();
     }
 

@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;

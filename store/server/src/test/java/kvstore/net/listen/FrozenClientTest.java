@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,8 +20,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import kvstore.net.ClientLimit;
 import kvstore.net.Protection;
+import kvstore.net.link.Authentication;
+import kvstore.net.link.NetworkThread;
+import kvstore.net.memory.MemoryBudget;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;

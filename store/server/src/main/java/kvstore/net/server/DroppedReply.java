@@ -1,6 +1,7 @@
-package kvstore.net.link;
+package kvstore.net.server;
 
 import com.google.protobuf.ByteString;
+import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
@@ -17,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of the whole reply
  * @param refusal {@code null} if the original request is the get
  */
-public record DroppedReply(Request get, int bytes, @Nullable Refusal refusal) {
+record DroppedReply(Request get, int bytes, @Nullable Refusal refusal) {
     /**
      * What is kept of a refused write.
      *
      * @param ifChanged the reply if the entry that caused the refusal is gone
      */
-    public record Refusal(Reply withoutValue, int valueHash, Reply ifChanged) {}
+    record Refusal(Reply withoutValue, int valueHash, Reply ifChanged) {}
 
-    public static boolean hasValue(Reply reply) {
+    static boolean hasValue(Reply reply) {
         return reply.hasFound() || reply.getWritten().getCurrent().hasValue();
     }
 
     /** Returns {@code null} if the value cannot be read again, like the result of an etcd command. */
-    public static @Nullable DroppedReply of(Request request, Reply reply) {
+    static @Nullable DroppedReply of(Request request, Reply reply) {
         if (request.hasGet()) {
             return new DroppedReply(request, reply.getSerializedSize(), null);
         }
@@ -75,7 +76,7 @@ public record DroppedReply(Request get, int bytes, @Nullable Refusal refusal) {
     }
 
     /** Returns the reply to the original request, given that to the get. */
-    public Reply restore(Reply read) {
+    Reply restore(Reply read) {
         if (refusal == null) {
             return read;
         }

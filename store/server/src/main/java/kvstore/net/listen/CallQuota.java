@@ -1,8 +1,9 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import java.util.HashMap;
 import java.util.Map;
+import kvstore.net.memory.Allowance;
 
 /**
  * Bounds the number of open calls of one kind on a port. Each connection has a guaranteed number, and borrows the rest
@@ -16,21 +17,19 @@ public final class CallQuota {
     /** The approximate heap size of an open call, including its HTTP/2 stream. */
     public static final int CALL_BYTES = 4 << 10;
 
-    // Guarded by this.
-    private final Map<Channel, Integer> calls = new HashMap<>();
-    private long available;
+    private final Allowance shared;
 
-    public CallQuota(long sharedBytes) {
-        this.available = sharedBytes / CALL_BYTES;
+    /** Guarded by this. */
+    private final Map<Channel, Integer> calls = new HashMap<>();
+
+    public CallQuota(Allowance shared) {
+        this.shared = shared;
     }
 
     /** Returns whether a call is admitted. If so, call {@link #release} once when it ends. */
     public synchronized boolean tryAcquire(Channel connection) {
-        if (callsOf(connection) >= GUARANTEED_CALLS) {
-            if (available == 0) {
-                return false;
-            }
-            available--;
+        if (callsOf(connection) >= GUARANTEED_CALLS && !shared.tryTake(CALL_BYTES)) {
+            return false;
         }
         calls.merge(connection, 1, Integer::sum);
         return true;
@@ -38,7 +37,7 @@ public final class CallQuota {
 
     public synchronized void release(Channel connection) {
         if (callsOf(connection) > GUARANTEED_CALLS) {
-            available++;
+            shared.add(-CALL_BYTES);
         }
         calls.computeIfPresent(connection, (same, open) -> open == 1 ? null : open - 1);
     }

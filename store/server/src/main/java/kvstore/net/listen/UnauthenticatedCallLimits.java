@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -8,6 +8,8 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import java.util.List;
 import java.util.function.Function;
 import kvstore.net.Guard;
+import kvstore.net.link.LimitLog;
+import kvstore.net.memory.Allowance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,15 +36,16 @@ public final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory 
     /**
      * @param connections returns the connection of a call, or {@code null} if it is closed
      * @param openMethods the name prefixes of the methods that need no credentials, apart from health checks
+     * @param memory the memory for all open calls, of which these may take half
      */
     public UnauthenticatedCallLimits(
             Function<Attributes, @Nullable Channel> connections,
             List<String> openMethods,
-            long heapBytes,
+            Allowance memory,
             LimitLog log) {
         this.connections = connections;
         this.openMethods = openMethods;
-        this.quota = new CallQuota(heapBytes / 8);
+        this.quota = new CallQuota(memory.part(memory.limit() / 2));
         this.log = log;
     }
 

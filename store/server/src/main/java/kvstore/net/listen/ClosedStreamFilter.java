@@ -1,4 +1,4 @@
-package kvstore.net.link;
+package kvstore.net.listen;
 
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
@@ -6,6 +6,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import java.util.logging.Filter;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import kvstore.net.link.NetworkThread;
 
 /**
  * Drops the warning and stack trace that gRPC logs for each response that a disconnected client has not read. Otherwise
