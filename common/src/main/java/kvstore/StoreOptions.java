@@ -58,6 +58,7 @@ public final class StoreOptions {
         private CompactionStrategy compaction = CompactionStrategy.LEVELED;
         private boolean compacting = true;
         private boolean compactingWhenIdle = true;
+        private boolean backgroundWork = true;
         private int compactionThreads = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8);
         private long subcompactionBytes = 16 << 20;
         private Disk disk = RealDisk.instance();
@@ -156,7 +157,17 @@ public final class StoreOptions {
      * closed permanently.
      */
     public StoreOptions withoutCompaction() {
-        return with(draft -> draft.compacting = false);
+        return withCompacting(false);
+    }
+
+    /** Whether the store compacts. Default {@code true}; see {@link #withoutCompaction}. */
+    public StoreOptions withCompacting(boolean enabled) {
+        return with(draft -> draft.compacting = enabled);
+    }
+
+    /** Whether the course's engines flush and compact on background threads, as the others always do. Default on. */
+    public StoreOptions withBackgroundWork(boolean enabled) {
+        return with(draft -> draft.backgroundWork = enabled);
     }
 
     /**
@@ -250,6 +261,10 @@ public final class StoreOptions {
 
     public boolean isCompactingWhenIdle() {
         return values.compactingWhenIdle;
+    }
+
+    public boolean hasBackgroundWork() {
+        return values.backgroundWork;
     }
 
     public Disk disk() {

@@ -43,9 +43,17 @@ public final class StoreFlags {
             completionCandidates = EngineNames.class,
             description =
                     "Engine of a new store: ${COMPLETION-CANDIDATES}. Default leveled, or KV_ENGINE. An existing store "
-                            + "is opened with its own engine, and refused if another one is given here.")
-    @Nullable
-    public String engine;
+                            + "is opened with its own engine, and refused if another one is given here. A week's engine takes"
+                            + " settings, as in week3:filter=0.")
+    void selectEngine(@Nullable String text) {
+        List<String> parts = text == null ? List.of() : List.of(text.split(":", -1));
+        engine = parts.isEmpty() ? null : parts.getFirst();
+        engineSettings = parts.stream().skip(1).toList();
+    }
+
+    public @Nullable String engine;
+
+    private List<String> engineSettings = List.of();
 
     @Option(
             names = "--mine",
@@ -272,12 +280,27 @@ public final class StoreFlags {
     }
 
     public StoreOptions storeOptions() {
-        return tuning.applyTo(StoreOptions.defaults().withDurability(durabilityOr("sync")));
+        boolean isSimple = mine
+                || (engine != null
+                        && Engines.find(engine).filter(Engines::isSimple).isPresent());
+        StoreOptions options = tuning.applyTo(StoreOptions.defaults().withDurability(durabilityOr("sync")), isSimple);
+        for (String setting : engineSettings) {
+            StorageEngine chosen = engineOfNewStore();
+            if (!isSimple) { // nodes and clusters remember only options
+                throw new IllegalArgumentException("--engine takes settings only for the weeks' engines; tune "
+                        + chosen.name() + " with options such as --compression");
+            }
+            options = EngineSettings.with(options, chosen, setting);
+        }
+        return options;
     }
 
     /** Returns the durability mode from the flag, the environment, or the given default. */
     public Durability durabilityOr(String fallback) {
-        String name = environment.setting(durability, "KV_DURABILITY", fallback);
+        return durabilityNamed(environment.setting(durability, "KV_DURABILITY", fallback));
+    }
+
+    static Durability durabilityNamed(String name) {
         return DURABILITIES.stream()
                 .filter(mode -> TuningFlags.lowerCase(mode).equals(name.toLowerCase(Locale.ROOT)))
                 .findFirst()

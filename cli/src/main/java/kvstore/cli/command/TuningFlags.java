@@ -34,7 +34,7 @@ public final class TuningFlags {
             names = "--cache-size",
             scope = ScopeType.INHERIT,
             paramLabel = "SIZE",
-            description = "leveled: size of the block cache. Default 256MB, or KV_CACHE_SIZE.")
+            description = "leveled, week3: size of the block cache. Default 256MB, or KV_CACHE_SIZE.")
     @Nullable
     String cacheSize;
 
@@ -43,7 +43,8 @@ public final class TuningFlags {
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
             completionCandidates = CompressionNames.class,
-            description = "leveled: compression of new tables: none, lz4 or zstd. Default lz4, or KV_COMPRESSION.")
+            description = "leveled: compression of new tables: none, lz4 or zstd. Default lz4, or KV_COMPRESSION."
+                    + " With -e week3: none or deflate.")
     @Nullable
     public String compression;
 
@@ -52,7 +53,8 @@ public final class TuningFlags {
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
             completionCandidates = CompactionNames.class,
-            description = "leveled: compaction strategy: leveled or tiered. Default leveled, or KV_COMPACTION.")
+            description = "leveled: compaction strategy: leveled or tiered. Default leveled, or KV_COMPACTION."
+                    + " With -e week3: also none.")
     @Nullable
     public String compaction;
 
@@ -81,21 +83,26 @@ public final class TuningFlags {
         maxDefaultCacheBytes = MemoryPlan.OF_PROCESS.serverCacheBytes();
     }
 
-    /** Returns the given options with the values of the flags or their environment variables. */
-    StoreOptions applyTo(StoreOptions options) {
-        return options.withMemtableBytes(memtableBytes())
+    /**
+     * Returns the given options with the values of the flags or their environment variables.
+     *
+     * @param isSimple whether the flags are meant for a week's engine, which has other algorithms
+     */
+    StoreOptions applyTo(StoreOptions defaults, boolean isSimple) {
+        StoreOptions options = defaults.withMemtableBytes(memtableBytes())
                 .withBlockCacheBytes(
-                        cacheBytesOr(String.valueOf(Math.min(options.blockCacheBytes(), maxDefaultCacheBytes))))
-                .withTables(options.tables()
-                        .withCompression(compressionNamed(environment.setting(compression, "KV_COMPRESSION", "lz4"))))
-                .withCompaction(compactionNamed(environment.setting(compaction, "KV_COMPACTION", "leveled")));
+                        cacheBytesOr(String.valueOf(Math.min(defaults.blockCacheBytes(), maxDefaultCacheBytes))));
+        options = EngineSettings.withCompression(
+                options, isSimple && compression != null, environment.setting(compression, "KV_COMPRESSION", "lz4"));
+        return EngineSettings.withCompaction(
+                options, isSimple && compaction != null, environment.setting(compaction, "KV_COMPACTION", "leveled"));
     }
 
     /**
      * Validates the engine-specific flags. Environment variables are not checked, because they may be meant for other
      * engines.
      *
-     * @throws IllegalArgumentException for an option that the engine would ignore
+     * @throws IllegalArgumentException for an option or a value that the engine would ignore
      */
     void requireSettingsOf(StorageEngine opened) {
         requireSetting(opened, "cache", cacheSize);
@@ -105,7 +112,7 @@ public final class TuningFlags {
 
     private static void requireSetting(StorageEngine engine, String name, @Nullable String given) {
         if (given != null) {
-            EngineSettings.requireLeveled(engine, name);
+            var _ = EngineSettings.with(StoreOptions.defaults(), engine, name, given);
         }
     }
 

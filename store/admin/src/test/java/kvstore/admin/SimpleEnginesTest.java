@@ -95,7 +95,7 @@ class SimpleEnginesTest {
 
     @Test
     void ignoredSettingNamesTheEngineThatHasIt() {
-        assertThat(run.kv("-e", "simple-leveled", "--compression", "zstd", "put", "a", "1"))
+        assertThat(run.kv("-e", "simple-lsm", "--compression", "none", "put", "a", "1"))
                 .isEqualTo(2);
 
         assertThat(run.errors()).contains("engines that have it: leveled");
