@@ -46,7 +46,7 @@ final class BugHunt {
     /** @param doing receives progress updates */
     Result hunt(List<HiddenBug> bugs, ProgressListener doing) throws IOException, InterruptedException {
         Origins origins = new Origins(week, tree.root());
-        List<Path> classPath = new ArrayList<>(origins.directories(ClassPath.CLASSES));
+        List<Path> classPath = new ArrayList<>(List.of(origins.directory(ClassPath.CLASSES)));
         classPath.addAll(ClassPath.of(week, tree.root()));
         Path compiled = temporary.resolve("tests");
         doing.now("compiling…");
@@ -55,7 +55,7 @@ final class BugHunt {
             return new Result(errors, List.of(), List.of());
         }
         classPath.add(0, compiled);
-        classPath.addAll(origins.directories("src/test/resources"));
+        classPath.add(origins.directory("src/test/resources"));
         doing.now("without a bug…");
         List<TestResult> sound = run(classPath);
         List<Fate> fates = new ArrayList<>();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import kvstore.bench.process.ScratchDirectory;
 
 /** Compiles a working copy into a temporary directory and runs its tests. */
@@ -70,26 +69,18 @@ final class Check {
     Result all() throws IOException, InterruptedException {
         List<Task> tasks = new ArrayList<>();
         for (Task task : exercises.tasks(track)) {
-            if (!task.deeper() || !copy.state(exercises).hasReference(task)) {
+            if (!task.optional() || !copy.state(exercises).hasReference(task)) {
                 tasks.add(task);
             }
         }
         return run(tasks, testsOf(tasks), exercises.finalTest(track));
     }
 
-    /** Selects whole classes where the track owns them, to detect regressions outside the exercises. */
-    private List<String> testsOf(List<Task> tasks) throws IOException {
-        if (exercises.week().engine().isEmpty()) {
-            return CopyTests.classesOf(exercises.tasks(track));
-        }
-        Stream<String> listed = tasks.stream().flatMap(task -> task.tests().stream());
-        if (track != Track.TUNED) {
-            return listed.toList();
-        }
-        return Stream.concat(
-                        copy.tests().classes().stream().filter(track::isInEngine),
-                        listed.filter(test -> !track.isInEngine(test)))
-                .toList();
+    /** After week 3, selects whole classes, to detect regressions outside the exercises. */
+    private List<String> testsOf(List<Task> tasks) {
+        return exercises.week().hasEngine()
+                ? tasks.stream().flatMap(task -> task.tests().stream()).toList()
+                : CopyTests.classesOf(exercises.tasks(track));
     }
 
     /** Runs only the tests of one task. */
@@ -139,11 +130,8 @@ final class Check {
         return new Progress(tasks, verdicts);
     }
 
-    /** Compiles the main path on its own, so that it does not depend on the state of the tuned engine. */
+    /** Compiles only what the tests of the track need, so that it does not depend on the state of the other. */
     private List<String> compile(List<Path> base, Path into) throws IOException {
-        if (track == Track.TUNED && exercises.week().engine().isPresent()) {
-            return copy.build().compileAll(file -> !Track.isOwn(file), base, into);
-        }
         List<String> tests = new ArrayList<>(testsOf(exercises.tasks(track)));
         exercises.finalTest(track).ifPresent(test -> tests.addAll(test.tests()));
         return copy.build().compile(tests, base, into);

@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The test class path of a module, excluding the module itself. Maven writes it to a file on every build, even if tests
@@ -23,27 +21,19 @@ final class ClassPath {
     private ClassPath() {}
 
     /**
-     * Returns the class path of a week's working copy, for all tracks. It has both halves of each week that it includes,
-     * because code that was written before version 0.8 may use either.
+     * Returns the class path of a week's working copy. It ends with the production code of each week that it includes,
+     * because solutions that were written until version 0.9 may use that.
      *
      * @param root the repository root
      */
     static List<Path> of(Week week, Path root) throws IOException {
-        Set<Path> paths = new LinkedHashSet<>();
-        for (String module : week.bothHalves()) {
-            paths.addAll(of(module, root));
-        }
-        Set<String> artifacts = paths.stream()
+        Set<Path> paths = new LinkedHashSet<>(of(week.module(), root));
+        List<String> production = new ArrayList<>(DeeperTrack.of(week).modules());
+        paths.stream()
                 .filter(path -> path.resolveSibling("").endsWith("target"))
                 .map(path -> path.getName(path.getNameCount() - 3).toString()) // MODULE/target/JAR
-                .collect(Collectors.toCollection(TreeSet::new));
-        for (String artifact : artifacts) {
-            Week.modulesAround(artifact).stream()
-                    .filter(module -> !artifacts.contains(Week.artifactOf(module)))
-                    .forEach(module -> paths.add(root.resolve(module).resolve(CLASSES)));
-        }
-        // Its modules depend on each other. The compiler would prefer our class to the student's older source.
-        paths.removeIf(path -> week.bothHalves().stream().map(root::resolve).anyMatch(path::startsWith));
+                .forEach(artifact -> production.addAll(DeeperTrack.modulesBeside(artifact)));
+        production.forEach(module -> paths.add(root.resolve(module).resolve(CLASSES)));
         return List.copyOf(paths);
     }
 

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Compiles a working copy, and prepares the run of its tests. */
@@ -18,14 +17,14 @@ record CopyBuild(Week week, WorkingCopy copy) {
      * Returns the errors.
      */
     List<String> compile(Path into) throws IOException {
-        if (week.engine().isEmpty()) {
+        if (!week.hasEngine()) {
             List<String> tests = new ArrayList<>(copy.tests().classes());
             tests.removeIf(test ->
                     Track.isOwn(test) && !copy.files().exists(copy.tests().fileOf(test))); // added on request
             TaskFile.finalTests(week).values().forEach(test -> tests.addAll(test.tests()));
             return compile(tests, List.of(), into);
         }
-        return compileAll(file -> true, List.of(), into);
+        return compileAll(into);
     }
 
     /**
@@ -43,8 +42,6 @@ record CopyBuild(Week week, WorkingCopy copy) {
                 copy.module().resolve("src/main/java"),
                 copy.module().resolve("src/test/java"),
                 copy.origins().support()));
-        week.counterparts()
-                .forEach(store -> sourcePath.add(copy.root().resolve(store).resolve(Origins.GENERATED)));
         if (week.hasNodes()) {
             sourcePath.add(original().resolve("src/main/java")); // the classes that a RaftCopy leaves out
         }
@@ -52,15 +49,12 @@ record CopyBuild(Week week, WorkingCopy copy) {
                 copy, Compilation.compileWithNeeded(wanted, sourcePath, classPath(earlier), into, copy.file("")));
     }
 
-    /** Compiles the wanted files of the module against the given classes of earlier weeks. Returns the errors. */
-    List<String> compileAll(Predicate<String> isWanted, List<Path> earlier, Path into) throws IOException {
+    private List<String> compileAll(Path into) throws IOException {
         List<Path> sources = new ArrayList<>();
         for (String below : List.of("src/main/java", "src/test/java")) {
             for (String file : Exercises.sources(copy.module(), below)) {
                 boolean describesOurs = below.equals("src/test/java") && file.endsWith("package-info.java");
-                if (file.endsWith(".java")
-                        && isWanted.test(file)
-                        && !describesOurs) { // a package can be annotated only once
+                if (file.endsWith(".java") && !describesOurs) { // a package can be annotated only once
                     sources.add(copy.module().resolve(file));
                 }
             }
@@ -68,7 +62,7 @@ record CopyBuild(Week week, WorkingCopy copy) {
         return CompileErrors.of(
                 copy,
                 Compilation.compileWithNeeded(
-                        sources, List.of(copy.origins().support()), classPath(earlier), into, copy.file("")));
+                        sources, List.of(copy.origins().support()), classPath(List.of()), into, copy.file("")));
     }
 
     private List<Path> classPath(List<Path> earlier) throws IOException {

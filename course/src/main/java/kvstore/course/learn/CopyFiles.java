@@ -50,7 +50,9 @@ final class CopyFiles {
 
     /** The files that a preview would change, other than hidden ones. */
     List<String> pending() {
-        return pending.keySet().stream().filter(name -> !name.startsWith(".")).toList();
+        return pending.keySet().stream()
+                .filter(name -> !name.startsWith(".") && !name.startsWith(DeeperTrack.DIRECTORY))
+                .toList();
     }
 
     /** The directory for this command's backups. It exists once it has a file. */
@@ -118,6 +120,15 @@ final class CopyFiles {
     /** Moves a file to the backup. */
     void delete(String name) throws IOException {
         backUp(name);
+        unlink(name);
+    }
+
+    void move(String name, String target) throws IOException {
+        write(target, read(name));
+        unlink(name);
+    }
+
+    private void unlink(String name) throws IOException {
         if (isPreview) {
             pending.put(name, Optional.empty());
         } else {

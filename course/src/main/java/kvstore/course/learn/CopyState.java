@@ -18,7 +18,7 @@ record CopyState(Exercises exercises, WorkingCopy copy) {
     /** Returns whether the copy has a track. The files alone decide this, so the student can also delete a track. */
     boolean hasTrack(Track track) throws IOException {
         List<Task> tasks = exercises.tasks(track);
-        if ((track != exercises.week().trackOnRequest() && track != Track.OWN)
+        if (track == Track.MAIN
                 || tasks.isEmpty()
                 || tasks.stream()
                         .flatMap(task -> exercises.files(task).stream())
@@ -35,17 +35,6 @@ record CopyState(Exercises exercises, WorkingCopy copy) {
             }
         }
         return false;
-    }
-
-    /**
-     * Returns the track that decides whether the week has passed. That is {@link Week#storeTrack}, unless the student
-     * has begun with the exercises of week 9's chapters instead.
-     */
-    Track firstTrack() throws IOException {
-        Track store = exercises.week().storeTrack();
-        boolean prefersChapters =
-                store != Track.MAIN && (copy.isSignaturesOnly() || hasStarted(Track.MAIN)) && !hasStarted(store);
-        return prefersChapters ? Track.MAIN : store;
     }
 
     /**
@@ -135,7 +124,7 @@ record CopyState(Exercises exercises, WorkingCopy copy) {
         for (String file : ours.stream().map(Solution::file).distinct().toList()) {
             if (copy.files().exists(file)
                     ? task.hasStubIn(exercises.week(), text(file)) || Flaw.isUntouched(ours, text(file))
-                    : !task.deeper()) {
+                    : !task.optional()) {
                 return true;
             }
         }
@@ -152,8 +141,8 @@ record CopyState(Exercises exercises, WorkingCopy copy) {
                 names.add(task.name());
             }
         }
-        unwrittenMethods(exercises.coreFiles(track).stream()
-                        .filter(track::isInEngine)
+        unwrittenMethods(exercises.coreFiles().stream()
+                        .filter(file -> track == Track.MAIN && track.isInEngine(file))
                         .toList())
                 .forEach(stub -> names.add(stub.name()));
         return names;
@@ -164,9 +153,9 @@ record CopyState(Exercises exercises, WorkingCopy copy) {
         if (!hasTrack(track)) {
             return false;
         }
-        if (copy.isSignaturesOnly() && track != Track.PROJECT) {
+        if (copy.isSignaturesOnly() && track == Track.MAIN) {
             Starter starter = new Starter(exercises, copy.root(), true);
-            for (String name : exercises.coreFiles(track)) {
+            for (String name : exercises.coreFiles()) {
                 if (!Arrays.equals(copy.files().unstamped(name).getBytes(ISO_8859_1), starter.source(name, Set.of()))) {
                     return true;
                 }
@@ -174,7 +163,7 @@ record CopyState(Exercises exercises, WorkingCopy copy) {
             return false;
         }
         for (Task task : exercises.tasks(track)) {
-            if (task.deeper() ? !hasReference(task) : !isOpen(task)) {
+            if (task.optional() ? !hasReference(task) : !isOpen(task)) {
                 return true;
             }
         }

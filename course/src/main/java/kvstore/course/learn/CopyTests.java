@@ -78,11 +78,11 @@ record CopyTests(Week week, WorkingCopy copy) {
 
     /** Returns the reference test classes: all of them, or only the exercises' if the rest would take too long. */
     List<String> classes() throws IOException {
-        if (week.engine().isEmpty()) {
+        if (!week.hasEngine()) {
             return classesOf(TaskFile.of(week));
         }
         String tests = week.module() + "/src/test/java/";
-        return copy.origins().names(Origins.Kind.WEEK, Origins.Kind.COUNTERPART).stream()
+        return copy.origins().names(Origins.Kind.WEEK).stream()
                 .filter(name -> name.startsWith(tests) && name.endsWith("Test.java"))
                 .map(name -> name.substring(tests.length(), name.length() - ".java".length())
                         .replace('/', '.'))

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +41,7 @@ final class CopyUpdate {
      * @throws IOException if the copy has unresolved conflicts; the message names each
      */
     static WorkingCopy open(Exercises exercises, Path directory, Consumer<String> notes) throws IOException {
-        return open(exercises, directory, exercises.week().storeTrack(), notes);
+        return open(exercises, directory, Track.MAIN, notes);
     }
 
     /** Also adds the files of a track, if the copy lacks them. */
@@ -57,7 +56,7 @@ final class CopyUpdate {
     static WorkingCopy preview(Exercises exercises, Path directory) throws IOException {
         WorkingCopy copy =
                 WorkingCopy.in(directory, exercises.week(), exercises.root(), new CopyFiles(directory, true, () -> {}));
-        new CopyUpdate(exercises, copy, note -> {}).run(exercises.week().storeTrack());
+        new CopyUpdate(exercises, copy, note -> {}).run(Track.MAIN);
         return copy;
     }
 
@@ -71,11 +70,9 @@ final class CopyUpdate {
         if (week7.isPresent()) {
             Inheritance.take(week7.get(), copy, given);
         }
+        DeeperTrack.of(week).retire(copy, notes);
         repairProject(given.keySet());
         boolean hasBaseline = files.exists(Baseline.FILE);
-        if (!hasBaseline && !files.exists(Checksums.FILE)) {
-            Renames.applyTo(week, copy);
-        }
         Checksums checksums = Checksums.ofCopy(copy, week);
         Baseline first = hasBaseline ? Baseline.ofCopy(copy) : checksums.recover(copy, week, new Baseline(given));
         MergeBases bases = new MergeBases(copy, first);
@@ -120,18 +117,7 @@ final class CopyUpdate {
     /** Leaves out the files that neither a new copy nor this one has, unless they belong to a track that it needs. */
     private void selectFiles(Track requested, Baseline first, Map<String, String> given) throws IOException {
         Origins origins = exercises.origins();
-        List<String> store = origins.names(Origins.Kind.COUNTERPART);
-        boolean hasStore = store.stream().anyMatch(files::exists);
-        boolean needsStore =
-                exercises.hasSecondTrack() ? copy.state(exercises).hasTrack(week.trackOnRequest()) : hasStore;
-        if (!needsStore && requested == week.trackOnRequest() && exercises.hasSecondTrack()) {
-            FirstTest.writeTo(copy.module(), week);
-            needsStore = true;
-        }
         Set<String> needed = new TreeSet<>(Inheritance.namesIn(copy));
-        if (needsStore) {
-            needed.addAll(store);
-        }
         if (week.hasNodes() && RaftCopy.hasWholeModule(copy)) {
             origins.names().stream().filter(name -> !Track.isOwn(name)).forEach(needed::add);
         }
@@ -139,9 +125,9 @@ final class CopyUpdate {
                 && (requested == Track.OWN || copy.state(exercises).hasTrack(Track.OWN))) {
             origins.names(Origins.Kind.WEEK).stream().filter(Track::isOwn).forEach(needed::add);
         }
-        if (needsStore || hasStore || CopyPom.beganWithStore(first.files().getOrDefault(week.pom(), ""))) {
+        if (files.exists(DeeperTrack.DIRECTORY)
+                || CopyPom.beganWithStore(first.files().getOrDefault(week.pom(), ""))) {
             given.put(week.pom(), CopyPom.of(origins, true));
-            store.stream().filter(name -> name.endsWith(".proto")).forEach(needed::add); // that POM compiles them
         }
         given.keySet().removeIf(name -> !needed.contains(name) && !files.exists(name) && !exercises.isInNewCopy(name));
     }

@@ -77,7 +77,6 @@ public final class CourseStatus {
         Week week = exercises.week();
         WorkingCopy copy = CopyUpdate.preview(exercises, directory(week));
         notePending(week, copy);
-        Track first = copy.state(exercises).firstTrack();
         List<Task> stubs = new ArrayList<>();
         List<String> ours = new ArrayList<>();
         boolean hasOwn = false;
@@ -86,22 +85,17 @@ public final class CourseStatus {
             hasOwn |= state == CopyState.State.OWN && copy.state(exercises).hasTrack(task.track());
             if (state == CopyState.State.STUB) {
                 stubs.add(task);
-            } else if (state == CopyState.State.REFERENCE && !task.deeper()) {
+            } else if (state == CopyState.State.REFERENCE && !task.optional()) {
                 ours.add(task.name());
             }
         }
         Optional<Task> open =
-                stubs.stream().filter(task -> task.track() == first).findFirst();
+                stubs.stream().filter(task -> task.track() == Track.MAIN).findFirst();
         boolean passed = copy.passRecord().isCurrent();
         String row =
-                (first == Track.PROJECT ? "final project " : "") + count(exercises.required(first), stubs) + " written";
+                (week.isProject() ? "final project " : "") + count(exercises.required(Track.MAIN), stubs) + " written";
         if (open.isEmpty()) {
             row += passed ? ", passed" : ", to check";
-        }
-        if (week.storeTrack() == Track.PROJECT && first == Track.MAIN) {
-            row += "; final project " + count(exercises.required(Track.PROJECT), stubs);
-        } else if (copy.state(exercises).hasStarted(week.trackOnRequest())) {
-            row += "; deeper track " + count(exercises.required(week.trackOnRequest()), stubs);
         }
         Optional<OwnDesign> design = OwnDesign.writtenIn(exercises, copy);
         boolean passedOwn = design.isPresent() && design.get().hasPassed();
@@ -122,9 +116,6 @@ public final class CourseStatus {
                 && copy.state(exercises).hasTrack(Track.OWN)
                 && !copy.state(exercises).hasStarted(Track.MAIN)) {
             return List.of("Next: " + command("check", week, " " + own.get().name()));
-        }
-        if (open.isEmpty() && passed) {
-            open = stubs.stream().filter(task -> task.track() == Track.PROJECT).findFirst();
         }
         if (open.isEmpty()) {
             return passed ? List.of() : List.of("Next: " + command("check", week, ""));

@@ -34,11 +34,11 @@ record EarlierWeek(Week week, Optional<WorkingCopy> own, String choice, String d
     }
 
     /**
-     * Selects the copy next to {@code later}, if it exists and has no stub left in the track.
+     * Selects the copy next to {@code later}, if it exists and has no stub left on its main path.
      *
      * @param updates receives notes if that copy had to be updated
      */
-    static EarlierWeek of(Week week, Track track, WorkingCopy later, Consumer<String> updates) throws IOException {
+    static EarlierWeek of(Week week, WorkingCopy later, Consumer<String> updates) throws IOException {
         Path directory = later.sibling(week);
         if (!WorkingCopy.exists(directory, week)) {
             return new EarlierWeek(week, Optional.empty(), REFERENCE, ", because there is no copy in " + directory);
@@ -47,7 +47,7 @@ record EarlierWeek(Week week, Optional<WorkingCopy> own, String choice, String d
         WorkingCopy own = later.files().isPreview()
                 ? CopyUpdate.preview(exercises, directory)
                 : CopyUpdate.open(exercises, directory, updates);
-        List<String> unwritten = own.state(exercises).unwritten(track);
+        List<String> unwritten = own.state(exercises).unwritten(Track.MAIN);
         return unwritten.isEmpty()
                 ? new EarlierWeek(week, Optional.of(own), "your code", ", from " + own.named())
                 : reference(week, "your " + unwritten.get(0) + " is not written yet");
@@ -70,7 +70,7 @@ record EarlierWeek(Week week, Optional<WorkingCopy> own, String choice, String d
         if (copy.isSignaturesOnly()) {
             return reference(Week.WEEK7, "it cannot be merged into a copy made with --signatures");
         }
-        EarlierWeek week7 = of(Week.WEEK7, Track.MAIN, copy, updates);
+        EarlierWeek week7 = of(Week.WEEK7, copy, updates);
         if (week7.own.isPresent()) {
             List<String> unmarked = week7.own.get().state(week8).withoutMarkers();
             if (!unmarked.isEmpty()) {

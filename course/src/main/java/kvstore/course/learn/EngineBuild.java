@@ -118,7 +118,7 @@ final class EngineBuild {
     }
 
     private void addEarlier(Week week) throws IOException {
-        EarlierWeek choice = EarlierWeek.of(week, track == Track.TUNED ? track : Track.MAIN, copy, updates::add);
+        EarlierWeek choice = EarlierWeek.of(week, copy, updates::add);
         earlier.add(choice);
         if (week == Week.WEEK8 && choice.own().isEmpty()) {
             addEarlier(Week.WEEK7); // its copy has the reference code of week 8
@@ -135,7 +135,7 @@ final class EngineBuild {
                 origins.names().stream().filter(EngineBuild::isMain).toList();
         for (String name : given) {
             // An engine's adapter must be loaded together with the classes that it wraps.
-            boolean isAdapter = week.engine().isPresent() && origins.path(name).startsWith(origins.support());
+            boolean isAdapter = week.hasEngine() && origins.path(name).startsWith(origins.support());
             if (track.isInEngine(name) && (own.isEmpty() || isAdapter)) {
                 addSource(name, origins.path(name));
             }
@@ -221,7 +221,7 @@ final class EngineBuild {
     List<Path> libraries() throws IOException {
         List<Path> libraries = new ArrayList<>(ClassPath.of(exercises.week(), exercises.root()));
         Stream.concat(Stream.of(exercises.week()), exercises.week().prerequisites(track).stream())
-                .forEach(week -> libraries.addAll(new Origins(week, exercises.root()).directories(ClassPath.CLASSES)));
+                .forEach(week -> libraries.add(new Origins(week, exercises.root()).directory(ClassPath.CLASSES)));
         return libraries;
     }
 

@@ -48,7 +48,7 @@ final class Exercises {
         Map<String, List<Region>> regions = new LinkedHashMap<>();
         Set<String> marked = new LinkedHashSet<>();
         Origins origins = new Origins(week, root);
-        for (String name : origins.names(Origins.Kind.WEEK, Origins.Kind.COUNTERPART)) {
+        for (String name : origins.names(Origins.Kind.WEEK)) {
             List<Region> found = name.contains("/src/main/java/")
                     ? Markers.of(week, origins.shown(name), lines(Files.readString(origins.path(name))))
                     : List.of();
@@ -85,7 +85,7 @@ final class Exercises {
         }
     }
 
-    /** Returns whether a copy has a given file even without {@link Week#trackOnRequest} and {@link Track#OWN}. */
+    /** Returns whether a copy has a given file even without {@link Track#OWN}. */
     boolean isInNewCopy(String name) {
         Origins origins = origins();
         return !origins.has(name) // the POM, the README, or a file that week 8 inherits
@@ -122,16 +122,12 @@ final class Exercises {
 
     /** Returns the tasks of a track that are not optional. */
     List<Task> required(Track track) {
-        return tasks(track).stream().filter(task -> !task.deeper()).toList();
+        return tasks(track).stream().filter(task -> !task.optional()).toList();
     }
 
     /** Returns the week's exercise that starts from an empty file, if it has one. */
     Optional<Task> ownTask() {
         return tasks(Track.OWN).stream().findFirst();
-    }
-
-    boolean hasSecondTrack() {
-        return !tasks(week.trackOnRequest()).isEmpty();
     }
 
     Optional<FinalTest> finalTest(Track track) {
@@ -200,16 +196,10 @@ final class Exercises {
                 .toList();
     }
 
-    /** Returns the files of the week's core classes: those that contain a required task. */
+    /** Returns the files of the week's core classes: those that contain a required task of the main path. */
     List<String> coreFiles() {
-        return Stream.of(Track.MAIN, Track.TUNED) // the signatures of the project would reveal its design
-                .flatMap(track -> coreFiles(track).stream())
-                .toList();
-    }
-
-    List<String> coreFiles(Track track) {
-        return required(track).stream()
-                .filter(task -> !task.startsWithProgram())
+        return required(Track.MAIN).stream()
+                .filter(task -> !task.startsWithProgram() && !week.isProject()) // signatures would reveal its design
                 .flatMap(task -> files(task).stream())
                 .distinct()
                 .toList();
@@ -259,7 +249,7 @@ final class Exercises {
     /** The names of the tasks that are stubbed out in a new working copy. */
     Set<String> openAtFirst() {
         return tasks.stream()
-                .filter(task -> !task.deeper())
+                .filter(task -> !task.optional())
                 .map(Task::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

@@ -132,7 +132,7 @@ public final class Export {
         Optional<OwnDesign> engine =
                 designs.stream().filter(design -> design.week() == storage).findFirst();
         List<String> ownEngines = designs.stream()
-                .filter(design -> design.week().engine().isPresent())
+                .filter(design -> design.week().hasEngine())
                 .map(OwnDesign::provider)
                 .toList();
         // The first engine creates new stores. The others open those that they have created.
@@ -147,7 +147,7 @@ public final class Export {
         List<String> entryPoints = new ArrayList<>(List.of(main.getName()));
         // Only servers need the full storage API, which is several times the size of a simple engine.
         if (main != StartShell.class
-                || weeks.stream().anyMatch(week -> week.week().engine().isEmpty())) {
+                || weeks.stream().anyMatch(week -> !week.week().hasEngine())) {
             Set<String> engines = new LinkedHashSet<>();
             engines.add(engine.map(OwnDesign::provider).orElse(engineOf(storage).getName()));
             engines.addAll(ownEngines);
@@ -219,7 +219,7 @@ public final class Export {
     private List<Week> finished() {
         Stream<Week> own = designs.stream()
                 .map(OwnDesign::week)
-                .filter(week -> week.engine().isPresent() || haveNoStubs(week.prerequisites(Track.MAIN), week));
+                .filter(week -> week.hasEngine() || haveNoStubs(week.prerequisites(Track.MAIN), week));
         return Stream.concat(weeks.stream().filter(week -> week.works(weeks)).map(ExportedWeek::week), own)
                 .toList();
     }
@@ -235,7 +235,7 @@ public final class Export {
     /** Returns the week whose engine creates new stores. An own tree that cannot compact yields to one that can. */
     private Week storageWeek(Week latest) {
         boolean yields = designs.stream().anyMatch(design -> design.week() == Week.WEEK2);
-        return latest.engine().isEmpty() || yields ? Week.WEEK3 : latest;
+        return !latest.hasEngine() || yields ? Week.WEEK3 : latest;
     }
 
     private static Class<?> engineOf(Week week) {

@@ -205,7 +205,7 @@ final class ExportSources {
         }
     }
 
-    /** The student's other classes may belong to the deeper track. */
+    /** The student's other classes may need libraries or code that is not exported. */
     private void addIfCompiles(Set<String> names, String sourceRoot) throws IOException {
         if (names.isEmpty() || addWithDependencies(names, sourceRoot).isEmpty()) {
             return;

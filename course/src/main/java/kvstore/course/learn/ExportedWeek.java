@@ -27,7 +27,7 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
                 Exercises exercises = Exercises.of(week, root);
                 WorkingCopy copy = CopyUpdate.open(exercises, directory, notes);
                 Map<Task, CopyState.State> states = new LinkedHashMap<>();
-                for (Task task : exercises.tasks(week.storeTrack())) {
+                for (Task task : exercises.tasks(Track.MAIN)) {
                     states.put(task, copy.state(exercises).of(task));
                 }
                 ExportedWeek started = new ExportedWeek(exercises, copy, states);
@@ -36,7 +36,7 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
                 } else if (OwnDesign.passedIn(week, directory, root).isPresent()) {
                     notes.accept("Note: your own design counts as " + week
                             + ". Its guided exercises are unfinished, so they are exported with our code.");
-                } else if (week.engine().isPresent() && hasOwnTree(parent, root)) {
+                } else if (week.hasEngine() && hasOwnTree(parent, root)) {
                     notes.accept("Note: " + week + " is unfinished, and is exported with our code, because your own-lsm"
                             + " needs an engine beside it that compacts.");
                 } else {
@@ -89,7 +89,7 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
     /** A Raft node needs the code of both its weeks. Week 10 also works without one. */
     private boolean hasWorkingBase(List<ExportedWeek> all) {
         Set<String> modules = new HashSet<>(Set.of(week().module()));
-        week().prerequisites(week().storeTrack()).forEach(earlier -> modules.add(earlier.module()));
+        week().prerequisites(Track.MAIN).forEach(earlier -> modules.add(earlier.module()));
         if (week() == Week.WEEK10) {
             modules.remove(Week.WEEK8.module());
         }
@@ -103,7 +103,7 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
     List<String> tests() {
         List<String> tests = new ArrayList<>();
         states.keySet().forEach(task -> tests.addAll(task.tests()));
-        exercises.finalTest(week().storeTrack()).ifPresent(test -> tests.addAll(test.tests()));
+        exercises.finalTest(Track.MAIN).ifPresent(test -> tests.addAll(test.tests()));
         return tests;
     }
 

@@ -112,18 +112,17 @@ final class FileUpdates {
 
     /**
      * Returns whether a file has a new introductory exercise, which must not reopen a week that is already written. Week
-     * 7 gained its naive election, and week 12 its main path, after the week's first release.
+     * 7 gained its naive election after the week's first release.
      */
     private boolean introducesFinishedWeek(String name) throws IOException {
-        Track older = week == Week.WEEK12 ? Track.TUNED : Track.MAIN;
         boolean isIntroductory = exercises.tasks(Track.MAIN).stream()
                 .anyMatch(task ->
                         !task.startsWithProgram() && exercises.files(task).contains(name));
-        if (!(week.hasNodes() || week == Week.WEEK12) || older.isInEngine(name) || !isIntroductory) {
-            return false;
-        }
-        return bases.addedLater(given).containsKey(name)
-                && copy.state(exercises).unwritten(older).isEmpty();
+        return week.hasNodes()
+                && !Track.MAIN.isInEngine(name)
+                && isIntroductory
+                && bases.addedLater(given).containsKey(name)
+                && copy.state(exercises).unwritten(Track.MAIN).isEmpty();
     }
 
     /**
@@ -131,7 +130,7 @@ final class FileUpdates {
      * make that one fail.
      */
     private boolean underliesWrittenExercise(String name) throws IOException {
-        if (week.engine().isEmpty()
+        if (!week.hasEngine()
                 || !Track.MAIN.isInEngine(name)
                 || !bases.addedLater(given).containsKey(name)) {
             return false;
@@ -163,7 +162,9 @@ final class FileUpdates {
         Set<String> seen = new HashSet<>();
         for (Path backup : backups) {
             for (String name : Exercises.sources(backup, week.module() + "/src/main/java")) {
-                if (seen.add(name) && !moved.leave(name)) {
+                if (seen.add(name)
+                        && !moved.leave(name)
+                        && !DeeperTrack.of(week).contains(name)) {
                     moved.collect(
                             backup.resolve(name).toString(), "", Baseline.read(backup.resolve(name)), newer(name));
                 }

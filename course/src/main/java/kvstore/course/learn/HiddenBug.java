@@ -1,13 +1,9 @@
 package kvstore.course.learn;
 
 import java.util.List;
-import java.util.stream.Stream;
-import kvstore.lab.Promise;
 import kvstore.lab.bugs.Bug;
 import kvstore.lab.bugs.Mutation;
 import kvstore.lab.bugs.RaftBug;
-import kvstore.lab.bugs.SourceChange;
-import kvstore.lab.bugs.TestedBug;
 import kvstore.raft.Rule;
 
 /**
@@ -18,10 +14,7 @@ import kvstore.raft.Rule;
  * @param shown the command that shows how the project's own checks detect it
  */
 record HiddenBug(Mutation mistake, String breaks, String effect, String shown) {
-    private static final String COMMON = "common/";
-    private static final String TRANSACTIONS = "week11-transactions";
-
-    /** Returns the bugs in a week's module and its counterparts. Bugs in {@code common} count as week 1, and bugs in transactions as week 11. */
+    /** Returns the bugs that are planted in a week's module. Most weeks have none. */
     static List<HiddenBug> of(Week week) {
         if (week.hasNodes()) {
             return RaftBug.all().stream()
@@ -30,23 +23,10 @@ record HiddenBug(Mutation mistake, String breaks, String effect, String shown) {
                     .toList();
         }
         return Bug.all().stream()
-                .filter(bug -> bug.promise() == Promise.P23
-                        ? week.module().equals(TRANSACTIONS)
-                        : placesOf(bug).anyMatch(place -> isIn(week, place)))
+                .filter(bug ->
+                        bug.changes().stream().allMatch(change -> change.file().startsWith(week.module() + "/")))
                 .map(HiddenBug::of)
                 .toList();
-    }
-
-    /** A bug of the client's recipes shows only on a cluster, so the module of its test decides. */
-    private static Stream<String> placesOf(Bug bug) {
-        return bug instanceof TestedBug tested
-                ? Stream.of(tested.testModule() + "/")
-                : bug.changes().stream().map(SourceChange::file);
-    }
-
-    private static boolean isIn(Week week, String file) {
-        return week.bothHalves().stream().anyMatch(module -> file.startsWith(module + "/"))
-                || (week == Week.WEEK1 && file.startsWith(COMMON));
     }
 
     private static HiddenBug of(RaftBug bug) {

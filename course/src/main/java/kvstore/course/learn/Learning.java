@@ -42,11 +42,9 @@ public final class Learning {
      */
     public record Report(List<String> lines, boolean compiled, boolean done) {}
 
-    /** The name of the first task or stage in a new copy. The final project has no version with signatures. */
-    public String first(boolean signaturesOnly) {
-        Task task = exercises
-                .required(signaturesOnly ? Track.MAIN : week.storeTrack())
-                .get(0);
+    /** The name of the first task or stage in a new copy. */
+    public String first() {
+        Task task = exercises.required(Track.MAIN).get(0);
         return task.stages().stream().findFirst().orElse(task).name();
     }
 
@@ -56,10 +54,8 @@ public final class Learning {
         WorkingCopy copy = WorkingCopy.in(directory, week, root);
         List<Task> main = exercises.required(Track.MAIN);
         List<String> lines = new ArrayList<>();
-        if (week.storeTrack() == Track.PROJECT) {
+        if (week.isProject()) {
             lines.add("The final project is in " + directory + ".");
-            lines.add("Optional, " + main.size() + " exercises in the production code: kv learn start " + week + " "
-                    + main.get(0).name());
         } else {
             lines.add(main.size() + " exercises of " + week + " are in " + directory + ", where README.md lists them.");
         }
@@ -68,19 +64,22 @@ public final class Learning {
             CopyUpdate.open(exercises, directory, lines::add);
             lines.add(1, EarlierWeek.beforeWeek8(exercises, copy, lines::add).note());
         }
-        lines.addAll(NextStep.lines(exercises, exercises.taskOrStage(first(false)), copy));
+        lines.addAll(NextStep.lines(exercises, exercises.taskOrStage(first()), copy));
         return lines;
     }
 
     /** Creates a working copy in which the core classes have only their signatures. Returns the lines to print. */
     public List<String> startWithSignatures(Path directory) throws IOException {
-        new Starter(exercises, root, true).writeTo(directory, Track.MAIN);
+        if (week.isProject()) {
+            throw new IllegalArgumentException(
+                    week + " is a project that you design, so it has no signatures; leave out --signatures");
+        }
+        new Starter(exercises, root, true).writeTo(directory);
         WorkingCopy copy = WorkingCopy.in(directory, week, root);
         List<String> lines = new ArrayList<>();
-        lines.add(copy.state(exercises)
-                        .unwrittenMethods(exercises.coreFiles(Track.MAIN))
-                        .size() + " methods of " + week + " are left to write, in these files:");
-        exercises.coreFiles(Track.MAIN).forEach(file -> lines.add("  " + copy.shown(file)));
+        lines.add(copy.state(exercises).unwrittenMethods(exercises.coreFiles()).size() + " methods of " + week
+                + " are left to write, in these files:");
+        exercises.coreFiles().forEach(file -> lines.add("  " + copy.shown(file)));
         lines.add(openInEditor(directory));
         lines.add(keepWithGit(directory));
         lines.add("");
@@ -102,7 +101,7 @@ public final class Learning {
         boolean hadTrack =
                 WorkingCopy.in(directory, week, root).state(exercises).hasTrack(task.track());
         WorkingCopy copy = CopyUpdate.open(exercises, directory, task.track(), lines::add);
-        if (hadTrack || task.deeper()) {
+        if (hadTrack || task.optional()) {
             lines.addAll(new SolutionInserter(exercises, copy).taken(task));
         }
         lines.add("");
@@ -130,7 +129,7 @@ public final class Learning {
         if (task.track() == Track.OWN && later.isEmpty()) {
             lines.addAll(ownDone(task, copy));
         }
-        Optional<Task> next = later.stream().filter(each -> !each.deeper()).findFirst();
+        Optional<Task> next = later.stream().filter(each -> !each.optional()).findFirst();
         if (next.isPresent()) {
             lines.add("");
             lines.addAll(NextStep.lines(exercises, next.get(), copy));
@@ -163,52 +162,33 @@ public final class Learning {
         return OwnDesign.afterPassing(week, task);
     }
 
-    private List<String> allDone(Track track, WorkingCopy copy) throws IOException {
+    private List<String> allDone(WorkingCopy copy) throws IOException {
         List<String> lines = new ArrayList<>();
-        if (track == Track.PROJECT) {
-            lines.add("The final project is done.");
-        } else if (exercises.tasks(Track.TUNED).isEmpty()) {
-            lines.add("All exercises of " + week + " are done.");
-        } else if (track == Track.TUNED) {
-            lines.add("All exercises of " + week.tunedCode() + " of " + week + " are done.");
-        } else {
-            lines.add("All exercises of the main path of " + week + " are done.");
-        }
-        if (track == week.storeTrack()) {
-            lines.addAll(waysToRun());
-        }
-        for (Task task : exercises.tasks(track).reversed()) {
+        lines.add(week.isProject() ? "The final project is done." : "All exercises of " + week + " are done.");
+        lines.addAll(waysToRun());
+        for (Task task : exercises.tasks(Track.MAIN).reversed()) {
             if (isComparable(task, copy)) {
                 lines.add("Compare any exercise with our solution, such as: ./kv learn solution " + week + " "
                         + task.name());
                 break;
             }
         }
-        if (track == Track.MAIN && !copy.state(exercises).hasStarted(Track.OWN)) {
+        if (!copy.state(exercises).hasStarted(Track.OWN)) {
             exercises
                     .ownTask()
                     .ifPresent(task -> lines.add(
                             "Design it yourself, from an empty file: ./kv learn start " + week + " " + task.name()));
         }
-        Track other = track == week.storeTrack() ? week.trackOnRequest() : week.storeTrack();
-        if (track != Track.TUNED
-                && exercises.hasSecondTrack()
-                && !copy.state(exercises).hasStarted(other)) {
-            lines.add((other == Track.PROJECT ? "Final project" : week.secondTitle()) + ": ./kv learn check " + week
-                    + " " + exercises.required(other).get(0).name());
-        }
-        exercises.tasks(track).stream()
-                .filter(Task::deeper)
+        exercises.tasks(Track.MAIN).stream()
+                .filter(Task::optional)
                 .forEach(task -> lines.add("Optional: " + task.title() + " (" + task.place() + "): kv learn start "
                         + week + " " + task.name()));
-        if (track == week.storeTrack()) {
-            lines.addAll(nextWeek(copy));
-        }
+        lines.addAll(nextWeek(copy));
         return lines;
     }
 
     private List<String> waysToRun() {
-        if (week.engine().isEmpty()) {
+        if (!week.hasEngine()) {
             return week.hasProcesses() ? List.of("Run your code: ./kv learn run " + week + " --mine") : List.of();
         }
         return List.of("Run your engine: ./kv --mine -e " + week, "Cut its power:   ./kv crash-lab --mine -e " + week);
@@ -224,24 +204,15 @@ public final class Learning {
             throws IOException, InterruptedException {
         Task asked = name == null ? null : exercises.taskOrStage(name);
         List<String> lines = new ArrayList<>();
-        WorkingCopy copy =
-                CopyUpdate.open(exercises, directory, asked == null ? week.storeTrack() : asked.track(), lines::add);
+        Track track = asked == null ? Track.MAIN : asked.track();
+        WorkingCopy copy = CopyUpdate.open(exercises, directory, track, lines::add);
         lines.addAll(notes(copy));
-        Track track = asked == null ? copy.state(exercises).firstTrack() : asked.track();
         String fingerprint = copy.passRecord().fingerprint();
-        Report first = checkTrack(copy, track, asked, lines, doing);
+        Report report = checkTrack(copy, track, asked, lines, doing);
         if (asked == null) {
-            copy.passRecord().write(fingerprint, first.done());
+            copy.passRecord().write(fingerprint, report.done());
         }
-        if (asked != null
-                || track != week.storeTrack()
-                || !first.compiled()
-                || !copy.state(exercises).hasStarted(week.trackOnRequest())) {
-            return first;
-        }
-        lines.addAll(List.of("", week.secondTitle() + ":"));
-        Report second = checkTrack(copy, week.trackOnRequest(), null, lines, doing);
-        return new Report(lines, second.compiled(), first.done() && second.done());
+        return report;
     }
 
     /** Starts to watch the sources that {@link #check} uses. Fails if the copy or the task does not exist. */
@@ -284,13 +255,13 @@ public final class Learning {
             return new Report(lines, true, false);
         }
         lines.add("");
-        List<CopyState.Stub> stubs = copy.state(exercises).unwrittenMethods(exercises.coreFiles(track));
+        List<CopyState.Stub> stubs = copy.state(exercises).unwrittenMethods(exercises.coreFiles());
         if (asked == null && !stubs.isEmpty()) {
             lines.add("The tests pass, but these methods are not written yet:");
             stubs.forEach(stub -> lines.add("  " + stub.name() + "  " + stub.place()));
             return new Report(lines, true, false);
         }
-        lines.addAll(asked == null ? allDone(track, copy) : done(asked, copy));
+        lines.addAll(asked == null ? allDone(copy) : done(asked, copy));
         return new Report(lines, true, true);
     }
 
@@ -319,7 +290,7 @@ public final class Learning {
             throws IOException, InterruptedException {
         List<HiddenBug> bugs = bugsNamed(name);
         List<String> lines = new ArrayList<>();
-        Report report = hunt(CopyUpdate.open(exercises, directory, week.trackOnRequest(), lines::add), bugs, doing);
+        Report report = hunt(CopyUpdate.open(exercises, directory, lines::add), bugs, doing);
         lines.addAll(report.lines());
         return new Report(lines, report.compiled(), report.done());
     }
@@ -348,6 +319,13 @@ public final class Learning {
 
     private List<HiddenBug> bugsNamed(@Nullable String name) {
         List<HiddenBug> bugs = HiddenBug.of(week);
+        if (bugs.isEmpty()) {
+            List<String> weeks = Week.names().stream()
+                    .filter(other -> !HiddenBug.of(Week.named(other)).isEmpty())
+                    .toList();
+            throw new IllegalArgumentException(
+                    week + " has no planted bugs; choose one of " + String.join(", ", weeks));
+        }
         if (name == null) {
             return bugs;
         }
@@ -396,7 +374,7 @@ public final class Learning {
         WorkingCopy copy = CopyUpdate.open(exercises, directory, lines::add);
         List<String> inserted = new ArrayList<>();
         List<String> kept = new ArrayList<>();
-        for (Task task : exercises.required(week.storeTrack())) {
+        for (Task task : exercises.required(Track.MAIN)) {
             if (copy.state(exercises).of(task) != CopyState.State.STUB) {
                 kept.add(task.name());
                 continue;

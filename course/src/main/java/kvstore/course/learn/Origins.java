@@ -4,17 +4,15 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
- * Where the repository has the given files of a working copy. A copy is one module, named after the week, whose files
- * may come from several of ours. A file's name in a copy therefore stays the same when we move it between modules.
+ * Where the repository has the given files of a working copy. A file's name in a copy is its name in the repository,
+ * except for the sources in {@code src/support}.
  *
  * @param root the repository root
  */
@@ -29,8 +27,6 @@ record Origins(Week week, Path root) {
     enum Kind {
         /** The week's own sources and tests. */
         WEEK,
-        /** The week's counterparts in the production store, which a copy gets with {@link Week#trackOnRequest}. */
-        COUNTERPART,
         /** Code that is no lesson, such as a simulator. Only copies of releases before 0.8 have it. */
         SUPPORT
     }
@@ -42,40 +38,20 @@ record Origins(Week week, Path root) {
     private record Origin(Kind kind, String below, String directory) {}
 
     private List<Origin> all() {
-        List<Origin> all = new ArrayList<>();
-        for (String module : modules()) {
-            Kind kind = module.equals(week.module()) ? Kind.WEEK : Kind.COUNTERPART;
-            Stream.of("src/main/", "src/test/")
-                    .forEach(below -> all.add(new Origin(kind, below, module + "/" + below)));
-        }
-        all.add(new Origin(Kind.SUPPORT, "src/main/", week.module() + "/src/support/"));
-        if (week == Week.WEEK3) {
-            Stream.of("src/main/java/kvstore/simulate/", "src/test/java/kvstore/simulate/")
-                    .forEach(below -> all.add(new Origin(Kind.SUPPORT, below, "course/" + below)));
-        }
-        return all;
+        return List.of(
+                new Origin(Kind.WEEK, "src/main/", week.module() + "/src/main/"),
+                new Origin(Kind.WEEK, "src/test/", week.module() + "/src/test/"),
+                new Origin(Kind.SUPPORT, "src/main/", week.module() + "/src/support/"));
     }
 
-    /** The modules that a copy with all tracks combines, beginning with the week's own. */
-    List<String> modules() {
-        List<String> modules = new ArrayList<>(week.bothHalves());
-        if (week == Week.WEEK4) {
-            modules.add(PROTOCOL);
-        }
-        return modules;
-    }
-
-    /** Returns a subdirectory, such as {@code target/classes}, of each of the {@link #modules}. */
-    List<Path> directories(String below) {
-        return modules().stream()
-                .map(root::resolve)
-                .map(module -> module.resolve(below))
-                .toList();
+    /** Returns a subdirectory of the week's module, such as {@code target/classes}. */
+    Path directory(String below) {
+        return root.resolve(week.module()).resolve(below);
     }
 
     /** The sources that the week's tests need and a new copy lacks. */
     Path support() {
-        return root.resolve(week.module()).resolve("src/support/java");
+        return directory("src/support/java");
     }
 
     /** Lists the sources, tests and resources of the given kinds, by their names in a copy. */
@@ -92,7 +68,7 @@ record Origins(Week week, Path root) {
 
     /** Lists the files of all kinds. */
     List<String> names() throws IOException {
-        return names(Kind.WEEK, Kind.COUNTERPART, Kind.SUPPORT);
+        return names(Kind.WEEK, Kind.SUPPORT);
     }
 
     /** Returns whether a file of a copy is one of our sources, tests or resources. */

@@ -45,7 +45,7 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
     /** Returns the designs of earlier weeks whose classes that of a week may use: a tree may keep the log of the map. */
     static List<OwnDesign> foundationsOf(Week week, WorkingCopy copy) throws IOException {
         List<OwnDesign> designs = new ArrayList<>();
-        if (week.engine().isPresent()) {
+        if (week.hasEngine()) {
             for (Week earlier : week.prerequisites(Track.OWN)) {
                 writtenIn(earlier, copy.sibling(earlier), copy.root()).ifPresent(designs::add);
             }

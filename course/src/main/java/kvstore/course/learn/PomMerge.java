@@ -66,11 +66,6 @@ final class PomMerge {
                 : Optional.of(combine(from, mine, to).text());
     }
 
-    /** Returns a POM with the elements of two of ours. The values of the first win. */
-    static String union(String first, String second) {
-        return of("", first, second).orElseThrow(() -> new IllegalStateException("a POM is not well-formed"));
-    }
-
     private static @Nullable Node merge(@Nullable Node base, @Nullable Node own, @Nullable Node newer) {
         if (own == null) {
             return base == null ? newer : null;

@@ -35,10 +35,10 @@ final class Readme {
                         + MavenFiles.command(System.getenv("PATH"), directory, exercises.root())
                         + " test -Dtest=CLASS` runs one test class.",
                 ""));
-        lines.addAll(table(exercises.tasks(week.storeTrack())));
+        lines.addAll(table(exercises.tasks(Track.MAIN)));
         if (week.hasProcesses()) {
             lines.addAll(List.of("", "`./kv learn run " + week + " --mine` runs your code."));
-        } else if (week.engine().isPresent()) {
+        } else if (week.hasEngine()) {
             lines.addAll(List.of("", "`./kv --mine` runs your engine."));
         }
         exercises
@@ -47,16 +47,6 @@ final class Readme {
                         "",
                         "Afterwards, design it yourself from an empty file: `./kv learn start " + week + " "
                                 + task.name() + "`.")));
-        if (exercises.hasSecondTrack()) {
-            lines.addAll(List.of(
-                    "",
-                    "A new copy has only the " + (week.storeTrack() == Track.PROJECT ? "final project" : "main path")
-                            + ". `./kv learn check " + week + " "
-                            + exercises.required(week.trackOnRequest()).get(0).name()
-                            + "` adds the code of `" + String.join("`, `", week.counterparts()) + "`."));
-            lines.addAll(List.of("", "## " + week.secondTitle().replace(',', ':'), ""));
-            lines.addAll(table(exercises.tasks(week.trackOnRequest())));
-        }
         lines.addAll(List.of("", "## Hints", "", "Try first. Then open the hint that you need."));
         for (Task task : exercises.tasks()) {
             lines.addAll(List.of(

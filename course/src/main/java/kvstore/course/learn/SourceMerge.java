@@ -116,7 +116,7 @@ final class SourceMerge {
      */
     private boolean startsAsStub(Task task, List<Part> added, String base, List<Part> inOwn) {
         return task.placeholders().isEmpty()
-                ? !task.deeper()
+                ? !task.optional()
                         && added.stream().noneMatch(part -> Layout.contains(Exercises.lines(base), part.body()))
                 : inOwn.stream().allMatch(this::isStub);
     }

@@ -30,11 +30,6 @@ final class Starter {
 
     /** Creates the copy. The directory must be new or empty, apart from the ignored files of an earlier copy. */
     void writeTo(Path directory) throws IOException {
-        writeTo(directory, exercises.week().storeTrack());
-    }
-
-    /** Creates a copy that also has the files of a track. */
-    void writeTo(Path directory, Track track) throws IOException {
         if (Files.exists(directory) && !Files.isDirectory(directory)) {
             throw new IOException(directory + " is a file, and the working copy needs a directory");
         }
@@ -50,15 +45,9 @@ final class Starter {
         Map<String, String> given = new TreeMap<>(
                 Baseline.ofReference(exercises, real, signaturesOnly).files());
         Origins origins = exercises.origins();
-        boolean withStore = track == exercises.week().trackOnRequest() && exercises.hasSecondTrack();
-        if (withStore || !exercises.hasSecondTrack()) {
-            FirstTest.writeTo(real.resolve(module()), exercises.week());
-        }
-        given.keySet()
-                .removeIf(name ->
-                        !exercises.isInNewCopy(name) && !(withStore && origins.is(Origins.Kind.COUNTERPART, name)));
-        given.put(exercises.week().pom(), CopyPom.of(origins, withStore));
-        write(real, given.keySet().stream().filter(origins::has).toList(), exercises.openAtFirst(), withStore);
+        FirstTest.writeTo(real.resolve(module()), exercises.week());
+        given.keySet().removeIf(name -> !exercises.isInNewCopy(name));
+        write(real, given.keySet().stream().filter(origins::has).toList(), exercises.openAtFirst());
         MavenFiles.writeProject(exercises.week(), real, root);
         Baseline baseline = new Baseline(given);
         Files.write(real.resolve(Baseline.FILE), baseline.toBytes());
@@ -75,16 +64,16 @@ final class Starter {
 
     /** Writes only the module's POM and the sources of all tracks, with stubs for the {@code open} tasks. */
     void writeSources(Path directory, Set<String> open) throws IOException {
-        write(directory, exercises.origins().names(Origins.Kind.WEEK, Origins.Kind.COUNTERPART), open, true);
+        write(directory, exercises.origins().names(Origins.Kind.WEEK), open);
     }
 
-    private void write(Path directory, List<String> names, Set<String> open, boolean withStore) throws IOException {
+    private void write(Path directory, List<String> names, Set<String> open) throws IOException {
         Files.createDirectories(directory.resolve(module()));
         for (String name : names) {
             Files.createDirectories(directory.resolve(name).getParent());
             Files.write(directory.resolve(name), source(name, open));
         }
-        String pom = Baseline.decode(CopyPom.of(exercises.origins(), withStore));
+        String pom = Baseline.decode(CopyPom.of(exercises.origins(), false));
         Files.writeString(
                 directory.resolve(exercises.week().pom()),
                 MavenFiles.module(module(), pom, directory.toRealPath(), root));

@@ -92,6 +92,10 @@ public final class StudentCode {
 
     /** Chooses the student's solutions of an engine's guided exercises. */
     public static Choice versionOf(StorageEngine ours) {
+        if (!Engines.isSimple(ours)) {
+            throw new IllegalArgumentException("the engine " + ours.name()
+                    + " has no exercises, so --mine cannot run it; select week1, week2 or week3");
+        }
         return new Choice(ours, Optional.empty());
     }
 
@@ -112,7 +116,7 @@ public final class StudentCode {
 
     /** Returns whether the student has written every exercise of an engine. */
     public boolean isFinished(StorageEngine ours) throws IOException {
-        return hasCopy(ours) && unwritten(ours).isEmpty();
+        return Engines.isSimple(ours) && hasCopy(ours) && unwritten(ours).isEmpty();
     }
 
     /** Rejects an unfinished engine, whose stubs would distort a benchmark or a crash test. */
@@ -128,7 +132,7 @@ public final class StudentCode {
     /** Compiles and loads one of the student's engines. From then on, a {@link Watchdog} guards this process. */
     public Compiled compile(Choice choice) throws IOException {
         StorageEngine ours = choice.ours;
-        Track track = choice.design.isPresent() ? Track.OWN : trackOf(ours);
+        Track track = choice.design.isPresent() ? Track.OWN : Track.MAIN;
         Exercises exercises = Exercises.of(weekOf(ours), root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory(exercises.week()), track, this::note);
         EngineBuild build = new EngineBuild(exercises, copy, track).withCurrentWeek();
@@ -172,7 +176,7 @@ public final class StudentCode {
     public String classPath(Week week, Path directory) throws IOException {
         Exercises exercises = Exercises.of(week, root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, this::note);
-        EngineBuild build = new EngineBuild(exercises, copy, week.storeTrack()).withCurrentWeek();
+        EngineBuild build = new EngineBuild(exercises, copy, Track.MAIN).withCurrentWeek();
         boolean usesOurs =
                 week == Week.WEEK10 || week == Week.WEEK12; // every command passes through all of its exercises
         if (usesOurs) {
@@ -181,7 +185,7 @@ public final class StudentCode {
         build.useOwnDesigns();
         List<String> classPath =
                 new ArrayList<>(List.of(compile(build, week.toString()).toString()));
-        List<String> unwritten = copy.state(exercises).unwritten(week.storeTrack());
+        List<String> unwritten = copy.state(exercises).unwritten(Track.MAIN);
         if (!unwritten.isEmpty()) {
             note("Not written yet" + (usesOurs ? ", so our code is used: " : ": ") + String.join(", ", unwritten));
         }
@@ -201,7 +205,7 @@ public final class StudentCode {
         Exercises exercises = Exercises.of(weekOf(ours), root);
         return CopyUpdate.open(exercises, directory(exercises.week()), this::note)
                 .state(exercises)
-                .unwritten(trackOf(ours));
+                .unwritten(Track.MAIN);
     }
 
     private boolean hasCopy(StorageEngine ours) throws IOException {
@@ -225,9 +229,5 @@ public final class StudentCode {
 
     private static Week weekOf(StorageEngine engine) {
         return Week.named("week" + engine.week());
-    }
-
-    private static Track trackOf(StorageEngine engine) {
-        return Engines.isSimple(engine) ? Track.MAIN : Track.TUNED;
     }
 }

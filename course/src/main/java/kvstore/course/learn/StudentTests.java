@@ -48,7 +48,7 @@ final class StudentTests {
 
     /** Compiles the tests against the reference code, with any reference tests they use. Returns the errors. */
     List<String> compile(List<Path> classPath, Path into) throws IOException {
-        return Compilation.compileWithNeeded(sources(), ours.directories(TESTS), classPath, into, copy);
+        return Compilation.compileWithNeeded(sources(), List.of(ours.directory(TESTS)), classPath, into, copy);
     }
 
     private Stream<String> files() throws IOException {

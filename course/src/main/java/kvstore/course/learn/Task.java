@@ -18,7 +18,7 @@ import kvstore.lab.Promise;
  * @param tests the tests that fail until this and all earlier tasks are done, as {@code class#method}, most instructive
  *     first
  * @param testHints the hints for individual tests, by test
- * @param deeper whether the task is optional: a working copy starts with its solution, which the student may remove
+ * @param optional whether a working copy starts with the solution, which the student may remove
  * @param placeholders for each region, the naive statement that a copy has until the task is solved, so that the
  *     student can watch it fail; empty if the task's stubs throw an exception
  * @param methods the methods that a stage writes; empty for all methods of its exercise
@@ -34,7 +34,7 @@ record Task(
         Promise promise,
         List<String> tests,
         Map<String, String> testHints,
-        boolean deeper,
+        boolean optional,
         Track track,
         List<String> placeholders,
         List<String> methods,

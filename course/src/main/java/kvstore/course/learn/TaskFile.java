@@ -29,9 +29,9 @@ import kvstore.lab.Promise;
  *   kvstore.raft.sim.SeedsTest#someTest
  * </pre>
  *
- * <p>The line {@code deeper} marks an optional task. {@code properties} is optional and separated by spaces. The
- * line {@code track own}, {@code track tuned} or {@code track project} ends the main path: the tasks and the final test
- * after it belong to that {@link Track}. An {@link OwnDesign} has the line {@code provides SERVICE IMPLEMENTATION}.
+ * <p>The line {@code optional} marks a task that starts solved. {@code properties} is optional and separated by spaces.
+ * The line {@code track own} ends the main path: the task after it is an {@link OwnDesign}, and has the line {@code
+ * provides SERVICE IMPLEMENTATION}.
  *
  * <p>The line {@code placeholders return false; | return;} gives one naive statement per region, which a new copy has
  * instead of a stub that throws. The program then runs without the exercise, and shows why it is needed.
@@ -44,10 +44,9 @@ final class TaskFile {
     private static final String TASK = "task";
     private static final String STAGE = "stage";
     private static final String FINAL = "final";
-    private static final Map<String, Track> TRACKS =
-            Map.of("track own", Track.OWN, "track tuned", Track.TUNED, "track project", Track.PROJECT);
+    private static final String OWN_TRACK = "track own";
     private static final String TESTS = "tests";
-    private static final String DEEPER = "deeper";
+    private static final String OPTIONAL = "optional";
     private static final String PROPERTIES = "properties";
     private static final String PLACEHOLDERS = "placeholders";
     private static final String METHODS = "methods";
@@ -61,7 +60,7 @@ final class TaskFile {
             "hint",
             "promise",
             TESTS,
-            DEEPER,
+            OPTIONAL,
             PROPERTIES,
             PLACEHOLDERS,
             METHODS,
@@ -110,8 +109,8 @@ final class TaskFile {
             if (line.startsWith(TASK + " ") || line.startsWith(FINAL + " ")) {
                 blocks.add(new Block(name, track));
             }
-            if (TRACKS.containsKey(line)) {
-                track = TRACKS.get(line);
+            if (line.equals(OWN_TRACK)) {
+                track = Track.OWN;
             } else if (!line.isBlank() && (blocks.isEmpty() || !blocks.getLast().add(line))) {
                 throw new IllegalStateException("not a line of a task: place=" + name + ":" + (i + 1));
             }
@@ -173,7 +172,7 @@ final class TaskFile {
                     Promise.valueOf(field("promise")),
                     tests(),
                     hints,
-                    fields.containsKey(DEEPER),
+                    fields.containsKey(OPTIONAL),
                     track,
                     fields.containsKey(PLACEHOLDERS)
                             ? List.of(field(PLACEHOLDERS).split(" \\| ", -1))

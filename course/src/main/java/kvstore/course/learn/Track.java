@@ -2,17 +2,11 @@ package kvstore.course.learn;
 
 /** A sequence of exercises with its own final test. The tracks of a week do not depend on each other. */
 enum Track {
-    /** In weeks 1 to 6, 10 and 12, the naive and the simple code; in the others, all exercises but the project. */
+    /** The guided exercises, and week 9's final project. */
     MAIN,
 
-    /** In weeks 1, 2 and 7, one optional exercise that starts from an empty file. See {@link OwnDesign}. */
-    OWN,
-
-    /** The production code of weeks 1 to 6, 10 and 12. */
-    TUNED,
-
-    /** Week 9's final project, which continues the main path of weeks 1 to 8. */
-    PROJECT;
+    /** In weeks 1 to 3 and 7, one optional exercise that starts from an empty file. See {@link OwnDesign}. */
+    OWN;
 
     /** Returns whether a source file or class belongs to the program that this track builds. */
     boolean isInEngine(String fileOrClass) {
@@ -20,8 +14,7 @@ enum Track {
         if (isOwn(name)) {
             return this == OWN;
         }
-        boolean isMain = name.contains("kvstore.simple.") || name.contains("kvstore.raft.");
-        return !name.contains("kvstore.naive.") && isMain == (this != TUNED);
+        return name.contains("kvstore.simple.") || name.contains("kvstore.raft.");
     }
 
     /** Returns whether a source file or class belongs to {@link #OWN} alone. */

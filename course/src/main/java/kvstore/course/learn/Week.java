@@ -6,45 +6,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import kvstore.cli.terminal.Suggestion;
-import org.jspecify.annotations.Nullable;
 
 /** A week of the learning path that has exercises. */
 public enum Week {
-    WEEK1("week1-wal", List.of("store/wal"), "kvstore.map.MapEngine"),
-    WEEK2("week2-lsm", List.of("store/lsm"), "kvstore.lsm.LsmEngine"),
-    WEEK3("week3-compaction", List.of("store/leveled"), "kvstore.leveled.LeveledEngine"),
-    WEEK4("week4-network", "store/client", "store/server", "store/redis"),
-    WEEK5("week5-hashing", "store/sharded"),
-    WEEK6("week6-replication", "store/standby"),
+    WEEK1("week1-wal"),
+    WEEK2("week2-lsm"),
+    WEEK3("week3-compaction"),
+    WEEK4("week4-network"),
+    WEEK5("week5-hashing"),
+    WEEK6("week6-replication"),
     WEEK7("week7-raft"),
     WEEK8("week7-raft"),
-    WEEK9("week9-cluster", "store/cluster"),
-    WEEK10("week10-production", "store/operations"),
-    WEEK11("week11-transactions", "store/view"),
-    WEEK12("week12-etcd", "store/etcd");
+    WEEK9("week9-cluster"),
+    WEEK10("week10-production"),
+    WEEK11("week11-transactions"),
+    WEEK12("week12-etcd");
 
     private final String module;
 
-    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
-    private final List<String> counterparts;
-
-    private final Optional<String> engine;
-
-    Week(String module, List<String> counterparts, @Nullable String engine) {
+    Week(String module) {
         this.module = module;
-        this.counterparts = counterparts;
-        this.engine = Optional.ofNullable(engine);
-    }
-
-    /**
-     * Creates a week that builds no engine. Its modules may need generated code and their tests may take minutes, so a
-     * check compiles and runs only the exercises' tests and their dependencies. The student's example test is in {@code
-     * weekN.first-test}.
-     */
-    Week(String module, String... counterparts) {
-        this(module, List.of(counterparts), null);
     }
 
     /** Returns the week {@code week1} or {@code 1}, or throws an {@link IllegalArgumentException} that lists the valid names. */
@@ -76,25 +58,6 @@ public enum Week {
         return module + "/" + Checksums.POM;
     }
 
-    /** The directories of the production store's modules on the same subject. They have {@link #trackOnRequest}. */
-    List<String> counterparts() {
-        return counterparts;
-    }
-
-    /** The week's module, and then its counterparts. */
-    List<String> bothHalves() {
-        return Stream.concat(Stream.of(module), counterparts.stream()).toList();
-    }
-
-    /** Returns the {@link #bothHalves} of the week that an artifact belongs to; empty if there is none. */
-    static List<String> modulesAround(String artifact) {
-        return Arrays.stream(values())
-                .map(Week::bothHalves)
-                .filter(modules -> modules.stream().map(Week::artifactOf).anyMatch(artifact::equals))
-                .findFirst()
-                .orElse(List.of());
-    }
-
     /** Returns the artifact that is built in a module's directory. */
     static String artifactOf(String module) {
         return module.substring(module.lastIndexOf('/') + 1);
@@ -119,10 +82,10 @@ public enum Week {
 
     /** Returns the earlier weeks, in other modules, on whose code a track of this week runs. */
     List<Week> prerequisites(Track track) {
-        if (engine.isPresent()) {
+        if (hasEngine()) {
             return withEngines().subList(0, withEngines().indexOf(this));
         }
-        if (track != storeTrack() || !hasProcesses()) {
+        if (track != Track.MAIN || !hasProcesses()) {
             return List.of();
         }
         if (this == WEEK9) {
@@ -139,29 +102,14 @@ public enum Week {
         return EnumSet.range(WEEK1, WEEK10);
     }
 
-    /** The track that contributes to the student's store. */
-    Track storeTrack() {
-        return this == WEEK9 ? Track.PROJECT : Track.MAIN;
+    /** Whether this week builds a storage engine. */
+    boolean hasEngine() {
+        return withEngines().contains(this);
     }
 
-    /** The track whose files a copy gets only when a command needs them. It may have no exercises. */
-    Track trackOnRequest() {
-        return this == WEEK9 ? Track.MAIN : Track.TUNED;
-    }
-
-    /** The heading of {@link #trackOnRequest}. */
-    String secondTitle() {
-        return "Deeper track, " + tunedCode();
-    }
-
-    /** Names the code of {@link Track#TUNED} in messages. */
-    String tunedCode() {
-        return engine.isPresent() ? "the tuned engine" : "the production code";
-    }
-
-    /** The class name of the engine built in this week, if any. */
-    Optional<String> engine() {
-        return engine;
+    /** Whether this week is one project, whose classes the student designs. */
+    boolean isProject() {
+        return this == WEEK9;
     }
 
     /** The weeks that build an engine, in order. Each engine builds on those before it. */

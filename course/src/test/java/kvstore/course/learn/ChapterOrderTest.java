@@ -34,7 +34,7 @@ class ChapterOrderTest {
     @EnumSource(Week.class)
     void requiredTasksAreListedInChapterOrder(Week week) throws IOException {
         List<Task> required =
-                TaskFile.of(week).stream().filter(task -> !task.deeper()).toList();
+                TaskFile.of(week).stream().filter(task -> !task.optional()).toList();
 
         assertThat(required)
                 .map(Task::name)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CopyUpdateTest {
-    private static final String LATCH = "week1-wal/src/main/java/kvstore/wal/FailureLatch.java";
+    private static final String STORE = "week1-wal/src/main/java/kvstore/naive/map/NaiveStore.java";
 
     private final Path directory;
     private final Exercises exercises;
@@ -21,30 +21,30 @@ class CopyUpdateTest {
     CopyUpdateTest(@TempDir Path directory) throws IOException {
         this.directory = directory;
         exercises = Exercises.of(Week.WEEK1, StarterHarness.root());
-        new Starter(exercises, exercises.root()).writeTo(directory, Track.TUNED);
+        new Starter(exercises, exercises.root()).writeTo(directory);
     }
 
     @Test
     void editsAreLeftAloneWhileTheRepositoryIsUnchanged() throws IOException {
-        String own = edit(LATCH, "final class", "/* mine */ final class");
+        String own = edit(STORE, "final class", "/* mine */ final class");
 
         update();
 
-        assertThat(directory.resolve(LATCH)).hasContent(own);
+        assertThat(directory.resolve(STORE)).hasContent(own);
         assertThat(notes).isEmpty();
     }
 
     @Test
     void fileWithoutABaseKeepsItsSolutionAndIsBackedUp() throws IOException {
-        String solved = edit(LATCH, "throw new Unsupported.*", "return; // mine");
-        String old = edit(LATCH, "final class", "/* outdated */ final class");
+        String solved = edit(STORE, "throw new Unsupported.*", "return; // mine");
+        String old = edit(STORE, "final class", "/* outdated */ final class");
         Files.delete(directory.resolve(Baseline.FILE));
-        edit(Checksums.FILE, "\\w+( .*/FailureLatch.java)", "0$1");
+        edit(Checksums.FILE, "\\w+( .*/NaiveStore.java)", "0$1");
 
         update();
 
-        assertThat(Student.text(directory.resolve(LATCH))).isEqualTo(solved);
-        assertThat(directory.resolve("backup/1").resolve(LATCH)).hasContent(old);
+        assertThat(Student.text(directory.resolve(STORE))).isEqualTo(solved);
+        assertThat(directory.resolve("backup/1").resolve(STORE)).hasContent(old);
     }
 
     @Test
@@ -64,7 +64,7 @@ class CopyUpdateTest {
     @Test
     @GateTest
     void releasedCopyGetsCurrentModulePathsAndSelectsItsOwnModule() throws IOException {
-        String pom = edit("pom.xml", "</project>", "<!-- mine --></project>");
+        edit("pom.xml", "</project>", "<!-- mine --></project>");
         edit("pom.xml", "integration-tests/test-support", "test-support");
         Path config = Files.writeString(directory.resolve(".mvn/maven.config"), "-P!static-analysis\n-o\n");
         Files.delete(directory.resolve(Baseline.FILE));
@@ -72,7 +72,9 @@ class CopyUpdateTest {
 
         update();
 
-        assertThat(directory.resolve("pom.xml")).hasContent(pom);
+        assertThat(directory.resolve("pom.xml"))
+                .content()
+                .contains("<!-- mine -->", "/integration-tests/test-support<");
         assertThat(Files.readAllLines(config)).contains("-o", "--projects=:week1-wal", "--also-make");
     }
 

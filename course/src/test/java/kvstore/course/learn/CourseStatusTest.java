@@ -52,28 +52,10 @@ class CourseStatusTest {
 
     @Test
     @LongTest
-    void finalProjectFollowsTheExercisesOfWeek9() throws IOException {
+    void week9IsTheFinalProject() throws IOException {
         Exercises exercises = Exercises.of(Week.WEEK9, StarterHarness.root());
         assertThat(Learning.of(Week.WEEK9, exercises.root()).start(student.copy(Week.WEEK9)))
                 .anyMatch(line -> line.contains("docs/week9/project.md"));
-        assertThat(status()).contains("week9   final project 0 of 1 written\n", "Next: project");
-        WorkingCopy copy = CopyUpdate.open(exercises, student.copy(Week.WEEK9), Track.MAIN, note -> {});
-        for (Task task : exercises.required(Track.MAIN)) {
-            new SolutionInserter(exercises, copy).of(task);
-        }
-        copy.passRecord().write(copy.passRecord().fingerprint(), true);
-
-        assertThat(status()).contains("Next: project");
-    }
-
-    @Test
-    @LongTest
-    void finalProjectStaysNextWhenTheDeeperTrackIsAdded() throws IOException {
-        Learning learning = Learning.of(Week.WEEK9, StarterHarness.root());
-        learning.start(student.copy(Week.WEEK9));
-
-        learning.start("apply", student.copy(Week.WEEK9));
-
         assertThat(status()).contains("week9   final project 0 of 1 written\n", "Next: project");
     }
 

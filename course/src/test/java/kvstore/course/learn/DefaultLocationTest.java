@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DefaultLocationTest {
-    private static final Path SOURCE = Path.of("week1-wal/src/main/java/kvstore/wal/LogFormat.java");
+    private static final Path SOURCE = Path.of("week1-wal/src/main/java/kvstore/simple/log/Payload.java");
 
     @TempDir
     @SuppressWarnings("NullAway.Init")

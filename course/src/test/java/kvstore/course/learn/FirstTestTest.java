@@ -24,7 +24,7 @@ class FirstTestTest {
     Path directory;
 
     @ParameterizedTest
-    @EnumSource(Week.class)
+    @EnumSource(names = {"WEEK7", "WEEK8", "WEEK11"})
     void isFoundAmongTheReadersTests(Week week) throws IOException {
         FirstTest.writeTo(directory, week);
 
@@ -36,7 +36,7 @@ class FirstTestTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Week.class)
+    @EnumSource(names = {"WEEK7", "WEEK8", "WEEK11"})
     @LongTest
     void compilesAgainstTheWeeksModule(Week week) throws IOException {
         FirstTest.writeTo(directory, week);

@@ -1,11 +1,9 @@
 package kvstore.course.learn;
 
-import static kvstore.course.learn.Week.WEEK5;
 import static kvstore.course.learn.Week.WEEK9;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that a new copy has only the code of the student's store, and gets the production code on request. */
+/** Tests that a new copy has only the code of the student's store. */
 class NewCopyTest {
     private static final int MAX_JAVA_LINES = 3_500;
 
@@ -48,21 +46,27 @@ class NewCopyTest {
     }
 
     @Test
-    void copyOfSeveralCounterpartsDependsOnNoneOfThem() throws IOException {
-        assertThat(CopyPom.of(new Origins(Week.WEEK4, root), true))
-                .doesNotContainPattern("<artifactId>(client|server|redis)<");
-        assertThat(ClassPath.of(Week.WEEK4, root))
-                .noneMatch(path ->
-                        Week.WEEK4.bothHalves().stream().map(root::resolve).anyMatch(path::startsWith));
+    void plantedBugsAreInTheWeeksOwnCode() {
+        assertThat(Week.values())
+                .filteredOn(week -> !HiddenBug.of(week).isEmpty())
+                .containsExactly(Week.WEEK7, Week.WEEK8, Week.WEEK11);
     }
 
     @Test
-    void plantedBugBelongsToTheWeekWhoseCodeCanShowIt() {
-        assertThat(HiddenBug.of(Week.WEEK4))
-                .extracting(HiddenBug::name)
-                .contains("watch-goes-back", "last-change-not-told", "length-trusted")
-                .doesNotContain("lease-outlives-a-sleep");
-        assertThat(HiddenBug.of(Week.WEEK9)).extracting(HiddenBug::name).contains("lease-outlives-a-sleep");
+    void productionCodeHasNoExerciseMarker() throws IOException {
+        Path store = root.resolve("store");
+
+        assertThat(Exercises.sources(store, ""))
+                .filteredOn(name -> name.endsWith(".java"))
+                .isNotEmpty()
+                .noneSatisfy(
+                        name -> assertThat(Baseline.read(store.resolve(name))).contains("// exercise "));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    void noFileOfAWeekIsTakenForTheDeeperTrack(Week week) throws IOException {
+        assertThat(new Origins(week, root).names()).noneMatch(DeeperTrack.of(week)::contains);
     }
 
     @ParameterizedTest
@@ -102,23 +106,6 @@ class NewCopyTest {
         }
 
         assertThat(names).doesNotHaveDuplicates();
-    }
-
-    @Test
-    void deeperTrackArrivesWhenNamedAndStaysAwayWhenDeleted() throws IOException {
-        WorkingCopy copy = start(WEEK5);
-        List<String> mainPath = copy.sources();
-
-        Learning.of(WEEK5, root).start("ring", student.copy(WEEK5));
-
-        assertThat(copy.sources()).containsAll(copy.origins().names());
-        assertThat(student.source(WEEK5, "hashing/Ring")).content().contains(Task.NOT_DONE);
-        for (String name : copy.sources()) {
-            if (!mainPath.contains(name)) {
-                Files.delete(copy.file(name));
-            }
-        }
-        assertThat(update(WEEK5).sources()).isEqualTo(mainPath);
     }
 
     @Test

@@ -75,6 +75,9 @@ class ReleasedCopyTest {
                 .doesNotHaveDuplicates()
                 .allSatisfy(
                         module -> assertThat(student.copy(week).resolve(module)).isDirectory());
+        if (week == Week.WEEK12) { // all of its exercises were in the production code
+            Learning.of(week, StarterHarness.root()).putAll(student.copy(week));
+        }
         assertPasses(week);
     }
 
@@ -97,11 +100,6 @@ class ReleasedCopyTest {
 
         assertEditsAreMerged(week, givenSources(week));
 
-        Exercises exercises = Exercises.of(week, StarterHarness.root());
-        assertThat(WorkingCopy.in(student.copy(week), week, exercises.root())
-                        .state(exercises)
-                        .hasStarted(week.trackOnRequest()))
-                .isEqualTo(exercises.hasSecondTrack());
         assertCheckPasses(week);
     }
 
@@ -176,20 +174,6 @@ class ReleasedCopyTest {
                 .filter(name -> name.matches(".*/kvstore/.*/\\w+\\.java") && !name.endsWith("/FirstTest.java"))
                 .filter(name -> !Track.isOwn(name))
                 .toList();
-    }
-
-    @Test
-    @LongTest
-    void solutionsOfWeek12InVersion07BecomeItsDeeperTrack() throws IOException {
-        Version07.restore(Week.WEEK12, student);
-        student.prepend(Week.WEEK12, "etcd/mvcc/RevisionWriter", "put", "// my solution");
-        Exercises exercises = Exercises.of(Week.WEEK12, StarterHarness.root());
-
-        WorkingCopy copy = CopyUpdate.open(exercises, student.copy(Week.WEEK12), note -> {});
-
-        assertThat(exercises.named("put").track()).isEqualTo(Track.TUNED);
-        assertThat(copy.state(exercises).of(exercises.named("put"))).isEqualTo(CopyState.State.OWN);
-        assertThat(copy.state(exercises).unwritten(Track.MAIN)).isEmpty();
     }
 
     @Test
@@ -374,6 +358,12 @@ class ReleasedCopyTest {
     }
 
     private void assertMerged(Week week, String oldName, String before) throws IOException {
+        if (DeeperTrack.of(week).contains(oldName)) {
+            assertThat(student.copy(week).resolve(oldName)).doesNotExist();
+            assertThat(student.copy(week).resolve(DeeperTrack.DIRECTORY).resolve(oldName))
+                    .hasContent(before);
+            return;
+        }
         String name = currentName(week, oldName);
         Path file = student.copy(week).resolve(name);
         String own = Student.text(Files.exists(file) ? file : Path.of(file + ".removed"));

@@ -19,7 +19,7 @@ class SignaturesUpdateTest {
 
     @Test
     void uneditedReadmeOfVersion04DoesNotConflict(@TempDir Path copy) throws IOException {
-        new Starter(exercises, exercises.root(), true).writeTo(copy, Track.TUNED);
+        new Starter(exercises, exercises.root(), true).writeTo(copy);
         Path readme = copy.resolve(Baseline.README);
         String current = Files.readString(readme);
         Baseline release = Baseline.ofRelease(Week.WEEK5);

@@ -28,11 +28,11 @@ final class StarterHarness {
         return SourceTree.find().root().toRealPath();
     }
 
-    /** Returns the class directories, with the tests', that Maven has built for all tracks of a week. */
+    /** Returns the class directories, with the tests', that Maven has built for a week. */
     static List<Path> built(Week week) throws IOException {
         Origins origins = new Origins(week, root());
         return Stream.of("target/test-classes", ClassPath.CLASSES)
-                .flatMap(classes -> origins.directories(classes).stream())
+                .map(origins::directory)
                 .toList();
     }
 

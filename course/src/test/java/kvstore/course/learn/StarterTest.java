@@ -51,7 +51,7 @@ class StarterTest {
     void withAllSolutionsPutBackTheSourcesAreOurs(Week week) throws IOException {
         Path root = StarterHarness.root();
         Exercises exercises = Exercises.of(week, root);
-        new Starter(exercises, root).writeTo(directory.resolve("copy"), week.trackOnRequest());
+        new Starter(exercises, root).writeTo(directory.resolve("copy"));
         WorkingCopy copy = WorkingCopy.in(directory.resolve("copy"), week, root);
 
         List<Task> guided = exercises.tasks().stream()

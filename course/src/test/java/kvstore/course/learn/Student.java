@@ -19,7 +19,7 @@ record Student(Path directory) {
             Exercises exercises = Exercises.of(week, StarterHarness.root());
             Learning.of(week, exercises.root()).start(copy(week));
             WorkingCopy copy = WorkingCopy.in(copy(week), week, exercises.root());
-            for (Task task : exercises.tasks(week.storeTrack())) {
+            for (Task task : exercises.tasks(Track.MAIN)) {
                 new SolutionInserter(exercises, copy).of(task);
             }
         }

@@ -151,15 +151,10 @@ class StudentCodeTest {
     }
 
     @Test
-    @LongTest
-    void tunedTrackRunsWhileTheMainPathIsUnsolved() throws IOException {
-        solve(Week.WEEK3, Track.TUNED);
+    void productionEngineHasNoVersionOfTheStudent() {
+        assertThat(run.kv("--mine", "-e", "leveled", "get", "a")).isEqualTo(2);
 
-        assertThat(run.input("PUT a stored\nFLUSH\nGET a\n").kv("--mine", "-e", "leveled"))
-                .as(run::errors)
-                .isZero();
-
-        assertThat(run.output()).contains("stored");
+        assertThat(run.errors()).contains("the engine leveled has no exercises", "week3");
     }
 
     @Test

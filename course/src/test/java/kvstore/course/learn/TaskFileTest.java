@@ -134,14 +134,14 @@ class TaskFileTest {
     @Test
     void eachTrackHasItsOwnTasksAndFinalTest() {
         List<String> lines = new ArrayList<>(ONE);
-        lines.addAll(List.of("final Simple", "hint Read it.", "tests", "  a.CTest#e", "track tuned"));
+        lines.addAll(List.of("final Simple", "hint Read it.", "tests", "  a.CTest#e", "track own"));
         lines.addAll(ONE);
-        lines.addAll(List.of("final Tuned", "hint Read it.", "tests", "  a.CTest#f"));
+        lines.addAll(List.of("final Own", "hint Read it.", "tests", "  a.CTest#f"));
 
-        assertThat(TaskFile.parse("t", lines)).extracting(Task::track).containsExactly(Track.MAIN, Track.TUNED);
+        assertThat(TaskFile.parse("t", lines)).extracting(Task::track).containsExactly(Track.MAIN, Track.OWN);
         assertThat(TaskFile.parseFinalTests("t", lines).values())
                 .extracting(FinalTest::title)
-                .containsExactly("Simple", "Tuned");
+                .containsExactly("Simple", "Own");
     }
 
     @Test

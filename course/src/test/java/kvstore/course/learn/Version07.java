@@ -64,9 +64,9 @@ final class Version07 {
 
                 class MyLibraryTest {
                     @org.junit.jupiter.api.Test
-                    void libraryAndTunedEngineAreThere() throws Exception {
+                    void libraryAndProductionEngineAreThere() throws Exception {
                         Class.forName("com.google.gson.Gson");
-                        new kvstore.map.MapEngine();
+                        Class.forName("kvstore." + "map.MapEngine");
                     }
                 }
                 """);

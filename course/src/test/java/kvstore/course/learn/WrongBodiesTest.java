@@ -62,7 +62,7 @@ class WrongBodiesTest {
                     .isEmpty();
             for (Task task : tasks) {
                 boolean isComplete =
-                        week.engine().isEmpty() || Setting.EXERCISES.text().isPresent() || sample.contains(task);
+                        !week.hasEngine() || Setting.EXERCISES.text().isPresent() || sample.contains(task);
                 new TaskCheck(exercises, harness, task, harness.solvedUpTo(task)).run(softly, isComplete);
             }
         }
@@ -132,7 +132,7 @@ class WrongBodiesTest {
             List<Path> classes = harness.with(alternative, task, Stage.COMPLETE);
             List<String> tests = exercises.tasks().stream()
                     .dropWhile(earlier -> !earlier.equals(task))
-                    .filter(each -> exercises.week().engine().isEmpty()
+                    .filter(each -> !exercises.week().hasEngine()
                             || !Collections.disjoint(exercises.files(each), exercises.files(task)))
                     .flatMap(each -> each.tests().stream())
                     .distinct()

@@ -14,14 +14,14 @@ import java.util.Map;
  *
  * <pre>
  * wrong: nothing is done
- * found by: kvstore.wal.FailureLatchTest#onlyTheFirstFailureIsKept
+ * found by: kvstore.naive.map.NaiveStoreTest#deleteRemovesTheKey
  * part 2:
  *   (lines that replace part 2 of the reference solution; with no lines, the part is left empty)
  *
- * wrong: the last failure is remembered
- * found by: kvstore.wal.FailureLatchTest#onlyTheFirstFailureIsKept
- * - firstFailure.compareAndSet(null, failure);
- * + firstFailure.set(failure);
+ * wrong: the log is not fsynced
+ * found by: kvstore.naive.map.NaiveStoreTest#syncMakesEarlierWritesDurable
+ * - log.force();
+ * + return;
  * </pre>
  *
  * <p>Alternative correct solutions are in {@code right/weekN/TASK.right}. They have the same syntax, but begin with

@@ -79,7 +79,6 @@ public final class Compaction {
 
     /** Returns the tables outside this compaction that may contain older versions of the input keys. */
     private List<TableInfo> tablesBeneath(Levels levels) {
-        // exercise week3/tombstones
         Set<TableInfo> inputs = Set.copyOf(inputs());
         long oldest = outputLevel == 0 ? outputAge() : Long.MIN_VALUE;
         return levels.tables().stream()
@@ -87,7 +86,6 @@ public final class Compaction {
                 .filter(table -> table.level() > outputLevel || (table.level() == 0 && table.age() < oldest))
                 .filter(table -> table.overlaps(smallestKey(), largestKey()))
                 .toList();
-        // exercise ends
     }
 
     /** Returns the inputs that triggered the compaction. They are newer than those on the output level. */

@@ -77,7 +77,6 @@ final class LevelTargets {
 
     /** Returns the level with the highest score above 1, or the last level if there is none. */
     int mostOverdue() {
-        // exercise week3/pick
         int most = lastLevel;
         double highest = 1;
         for (int level = 0; level < lastLevel; level++) {
@@ -87,6 +86,5 @@ final class LevelTargets {
             }
         }
         return most;
-        // exercise ends
     }
 }

@@ -108,12 +108,10 @@ public final class LeveledPicker implements CompactionPicker {
     }
 
     private static double overlapRatio(Levels levels, TableInfo table) {
-        // exercise week3/pick
         long overlap = levels.overlapping(table.level() + 1, table.smallestKey(), table.largestKey()).stream()
                 .mapToLong(TableInfo::bytes)
                 .sum();
         return (double) overlap / Math.max(1, table.bytes());
-        // exercise ends
     }
 
     /**

@@ -78,7 +78,6 @@ public final class BloomFilter {
         // Test two bits per iteration. Their positions do not depend on any loaded bit, so the CPU overlaps both loads
         // and speculatively starts the next two. Exiting early pays off because the first two bits reject three
         // quarters of absent keys. A branch after every bit would be mispredicted half of the time.
-        // exercise week3/bloom-ask
         long number = hash;
         long step = Probes.firstStep(hash);
         int left = probes;
@@ -94,7 +93,6 @@ public final class BloomFilter {
             }
         }
         return left == 0 || (bit(number) & 1) != 0;
-        // exercise ends
     }
 
     /** Returns the probed bit in bit 0. The caller must mask off the higher bits. */

@@ -167,7 +167,6 @@ public final class BloomFilterBuilder {
 
     /** Sets the bits of a key at the positions that {@link Probes} defines. The lowest bit of a byte comes first. */
     private static void set(byte[] filter, long bitCount, long hash, int probes) {
-        // exercise week3/bloom-add
         long number = hash;
         long step = Probes.firstStep(hash);
         for (int i = 0; i < probes; i++) {
@@ -176,6 +175,5 @@ public final class BloomFilterBuilder {
             number += step;
             step = Probes.nextStep(step);
         }
-        // exercise ends
     }
 }

@@ -69,10 +69,8 @@ final class LevelStats {
      * the log.
      */
     private long writeAmplification() {
-        // exercise week3/amplification
         long flushed = counters.flushedBytes();
         return flushed == 0 ? 100 : 100 * (flushed + counters.compactedBytes()) / flushed;
-        // exercise ends
     }
 
     /**
@@ -80,24 +78,20 @@ final class LevelStats {
      * contains each key once, and most of its keys are live. Each level-0 table is a run of its own.
      */
     private long spaceAmplification() {
-        // exercise week3/amplification
         long largest =
                 levels.level(0).stream().mapToLong(TableInfo::bytes).max().orElse(0);
         for (int level = 1; level < levels.count(); level++) {
             largest = Math.max(largest, levels.bytes(level));
         }
         return largest == 0 ? 100 : 100 * levels.bytes() / largest;
-        // exercise ends
     }
 
     /** Returns the maximum number of tables that a lookup checks: all of level 0 and one per non-empty deeper level. */
     private long tablesForOneKey() {
-        // exercise week3/amplification
         long tables = levels.level(0).size();
         for (int level = 1; level < levels.count(); level++) {
             tables += levels.level(level).isEmpty() ? 0 : 1;
         }
         return tables;
-        // exercise ends
     }
 }

@@ -189,7 +189,6 @@ final class Manifest implements Closeable {
         if (changes.size() == 0 && !failed) {
             return;
         }
-        // exercise week3/manifest-change
         boolean uncertain = failed;
         failed = true; // stays set if any exception is thrown below
         if (uncertain || after.version() != state.version()) {
@@ -203,7 +202,6 @@ final class Manifest implements Closeable {
         }
         state = after;
         failed = false;
-        // exercise ends
     }
 
     private void append(WriteBatch changes) throws IOException {

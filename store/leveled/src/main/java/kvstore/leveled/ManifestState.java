@@ -111,7 +111,6 @@ record ManifestState(
         long next = nextLog;
         long last = lastOperation;
         boolean logged = hasLog;
-        // exercise week3/manifest-replay
         while (changes.next()) {
             String key = text(changes.key());
             String value = text(changes.value());
@@ -140,7 +139,6 @@ record ManifestState(
             }
         }
         return changes.malformed() ? Optional.empty() : Optional.of(new ManifestState(after, next, last, logged));
-        // exercise ends
     }
 
     static boolean isNumber(String value) {

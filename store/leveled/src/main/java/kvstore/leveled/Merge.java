@@ -134,11 +134,9 @@ final class Merge {
             if (expired && canDrop(merged)) {
                 continue;
             }
-            // exercise week3/tombstones
             if (!merged.isTombstone() || !canDrop(merged)) {
                 return true;
             }
-            // exercise ends
         }
         return false;
     }

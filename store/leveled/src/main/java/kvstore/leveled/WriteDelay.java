@@ -50,12 +50,10 @@ final class WriteDelay {
             pressure = 0;
             return;
         }
-        // exercise week3/delay
         double tables = (double) (levels.level(0).size() - TABLES_WITHOUT_DELAY) / TABLES_UNTIL_EQUAL;
         double tolerance = 32.0 * memtableBytes + levels.bytes() / 2.0;
         double debt = debtBytes / tolerance - 1;
         pressure = Math.max(0, Math.max(tables, debt));
-        // exercise ends
     }
 
     /**

@@ -148,7 +148,6 @@ final class BlockBuilder {
      * entry. {@link #reserveKey} makes space for them.
      */
     private void addKey(byte[] key, int offset, int length, int sharedWithPrevious, int tag) {
-        // exercise week3/block-entry
         int shared = sharedWithPrevious;
         boolean restart = entries % RESTART_INTERVAL == 0;
         if (restart) {
@@ -167,7 +166,6 @@ final class BlockBuilder {
             keyPlaces[2 * restarts - 1] = keysBytes;
         }
         entries++;
-        // exercise ends
     }
 
     private void beginRestart() {

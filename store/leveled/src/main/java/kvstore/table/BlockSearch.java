@@ -73,7 +73,6 @@ final class BlockSearch {
             if (suffix > runEnd - at || valueLength > end - value) {
                 return MALFORMED;
             }
-            // exercise week3/block-search
             if (shared < matched) {
                 return ABSENT;
             }
@@ -90,7 +89,6 @@ final class BlockSearch {
             }
             at += suffix;
             value += valueLength;
-            // exercise ends
         }
         return ABSENT;
     }

@@ -87,7 +87,6 @@ final class BlockWriter {
 
     /** Compresses {@link #content}, and writes the result if it saves enough space. Returns whether it was written. */
     private boolean writeIfItPays(int raw) throws IOException {
-        // exercise week3/where-it-pays
         packed = sized(packed, codec.maxCompressedBytes(raw));
         int length = codec.compress(content, 0, raw, packed, 0);
         boolean pays = length <= raw - raw / LEAST_SAVED_PART;
@@ -95,7 +94,6 @@ final class BlockWriter {
             out.write(packed, 0, length);
         }
         return pays;
-        // exercise ends
     }
 
     private static byte[] sized(byte[] array, int bytes) {

@@ -154,7 +154,6 @@ final class TableBlocks {
 
     /** Reads an uncached block and adds it to the cache, unless it is too large. */
     byte[] load(int block) throws IOException {
-        // exercise week3/cache-load
         int stored = index.storedBytes(block);
         byte[] bytes = StoredBlock.ofThread().read(file, index.offset(block), stored, compression);
         counters.read(1, stored);
@@ -162,7 +161,6 @@ final class TableBlocks {
             cache.put(this, block, bytes);
         }
         return bytes;
-        // exercise ends
     }
 
     boolean isCached(int block) {

@@ -42,7 +42,7 @@ class FalsePositiveRateTest {
         assertRate(keys, bitsPerKey);
     }
 
-    /** These cases need millions of keys or queries, which is too slow for the exercise's check. */
+    /** These cases need millions of keys or queries, which is too slow for the quick tier. */
     @ParameterizedTest(name = "{0} keys of {1} bits")
     @CsvSource({"1_000, 20", "10_000, 20", "1_000_000, 5", "1_000_000, 10", "1_000_000, 15", "1_000_000, 20"})
     void isWithinATenthOfTheoryForLargeFiltersAndSmallRates(int keys, int bitsPerKey) throws Exception {

@@ -15,7 +15,6 @@ import kvstore.compaction.Levels;
 import kvstore.compaction.Settings;
 import kvstore.compaction.TableInfo;
 import kvstore.compaction.TieredPicker;
-import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.Test;
 
 class WriteDelayTest {
@@ -55,12 +54,10 @@ class WriteDelayTest {
         assertThat(pressure).as("a large debt").isPositive();
         assertThat(pressure(16, 4, 2 * LARGE_DEBT)).as("twice that debt").isCloseTo(2 * pressure + 100, within(2L));
         // Our tolerance is 32 memtables plus half of the 64 in these tables.
-        Ungraded.check(() -> {
-            assertThat(pressure(16, 4, 32)).isZero();
-            assertThat(pressure(16, 4, 64)).isZero();
-            assertThat(pressure(16, 4, 80)).isEqualTo(25);
-            assertThat(pressure(16, 4, 128)).isEqualTo(100);
-        });
+        assertThat(pressure(16, 4, 32)).isZero();
+        assertThat(pressure(16, 4, 64)).isZero();
+        assertThat(pressure(16, 4, 80)).isEqualTo(25);
+        assertThat(pressure(16, 4, 128)).isEqualTo(100);
     }
 
     @Test

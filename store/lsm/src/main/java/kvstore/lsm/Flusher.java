@@ -193,7 +193,6 @@ final class Flusher {
      * @return the size of the table in bytes
      */
     private long replaceByTable(FrozenMemtable oldest) throws IOException {
-        // exercise week2/flush
         long bytes = tables.add(
                 oldest.memtable(),
                 oldest.number(),
@@ -201,7 +200,6 @@ final class Flusher {
                 after -> view.replace(current -> current.withFlushed(oldest, after)));
         oldest.removeLog(directory);
         return bytes;
-        // exercise ends
     }
 
     /** Returns the oldest frozen memtable, or {@code null} if there is none or writes have stopped. */

@@ -87,14 +87,12 @@ final class LsmCursor implements Cursor {
 
     /** Advances to the next entry that is not a tombstone. */
     private boolean nextLive() throws IOException {
-        // exercise week2/tombstones
         while (entries.next()) {
             if (!entries.isTombstone()) {
                 return true;
             }
         }
         return false;
-        // exercise ends
     }
 
     @Override

@@ -111,7 +111,6 @@ final class LsmRecovery {
      * the gap is closed; otherwise the next recovery would not detect it.
      */
     private LogWriter beginAnew(LogChain.Outcome outcome) throws IOException {
-        // exercise week2/recovery
         int read = outcome.read();
         List<Long> dropped = logs.sealed().subList(read, logs.sealed().size());
         if (!dropped.isEmpty()) {
@@ -123,7 +122,6 @@ final class LsmRecovery {
         flushSealed(read);
         deleteSealed(logs.sealed().subList(0, read));
         return log;
-        // exercise ends
     }
 
     /** Registers the log to be closed if a later step fails. */

@@ -128,14 +128,12 @@ public final class Memtable implements VersionSink {
     }
 
     private byte @Nullable [] newest(int node, long sequence) {
-        // exercise week2/answers
         int version = list.versions().newest(list.nodes().versions(node), sequence);
         if (version == 0) {
             return null;
         }
         int value = list.versions().value(version);
         return value == Versions.TOMBSTONE ? Tombstone.MARK : values.get(value);
-        // exercise ends
     }
 
     /**

@@ -255,7 +255,6 @@ final class SkipList {
      * @param notBefore a node known to be at or after the key, or 0
      */
     private int search(Splice splice, int levels, int start, int notBefore, byte[] key, int keyOffset, int keyLength) {
-        // exercise week2/search
         int node = start;
         int[] chunk = arena.chunk(node);
         int at = IntArena.index(chunk, node);
@@ -279,7 +278,6 @@ final class SkipList {
             splice.after[level] = next;
         }
         return stop != 0 && nodes.compare(key, keyOffset, keyLength, stop) == 0 ? stop : 0;
-        // exercise ends
     }
 
     /**
@@ -333,7 +331,6 @@ final class SkipList {
         int node = nodes.create(height, key, keyOffset, keyLength);
         int version = nodes.firstVersion(node);
         versions.write(version, sequence, value);
-        // exercise week2/insert
         for (int level = 0; level < height; level++) {
             nodes.setNext(node, level, splice.after[level]);
             while (!nodes.compareAndSetNext(splice.before[level], level, splice.after[level], node)) {
@@ -352,7 +349,6 @@ final class SkipList {
         if (height > ExpressLane.LEVEL) {
             renewLane();
         }
-        // exercise ends
     }
 
     /** Rebuilds the lane if the list has outgrown it. One thread rebuilds, while the others keep using the old lane. */
@@ -371,7 +367,6 @@ final class SkipList {
      * node if it now exists, which can happen only at level 0, and otherwise 0.
      */
     private int advance(Splice splice, int level, byte[] key, int keyOffset, int keyLength) {
-        // exercise week2/insert
         int node = splice.before[level];
         int next = nodes.next(node, level);
         int order = -1;
@@ -382,6 +377,5 @@ final class SkipList {
         splice.before[level] = node;
         splice.after[level] = next;
         return next != 0 && order == 0 ? next : 0;
-        // exercise ends
     }
 }

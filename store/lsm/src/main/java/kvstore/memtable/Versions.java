@@ -43,7 +43,6 @@ final class Versions {
     /** Inserts a version, in sequence number order, into the list that starts at the given link. */
     void insert(int firstLink, int version) {
         long sequence = sequence(version);
-        // exercise week2/versions
         int link = firstLink;
         while (true) {
             int older = arena.getAcquire(link);
@@ -56,18 +55,15 @@ final class Versions {
                 return;
             }
         }
-        // exercise ends
     }
 
     /** Returns the newest version at or below the sequence number, or 0. */
     int newest(int firstLink, long sequence) {
-        // exercise week2/versions
         int version = arena.getAcquire(firstLink);
         while (version != 0 && sequence(version) > sequence) {
             version = older(version);
         }
         return version;
-        // exercise ends
     }
 
     int older(int version) {

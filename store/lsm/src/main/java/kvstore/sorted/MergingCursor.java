@@ -135,7 +135,6 @@ public final class MergingCursor extends EntryCursor {
      * node stays there.
      */
     private void play(Source source) {
-        // exercise week2/merge
         Source winner = source;
         for (int node = (source.age + sources.length) >>> 1; node > 0; node >>>= 1) {
             Source other = losers[node];
@@ -149,7 +148,6 @@ public final class MergingCursor extends EntryCursor {
             }
         }
         losers[0] = winner;
-        // exercise ends
     }
 
     /**
@@ -157,7 +155,6 @@ public final class MergingCursor extends EntryCursor {
      * keys, the newer source (the lower age) wins, and the older one is marked hidden.
      */
     private boolean wins(Source one, Source other) {
-        // exercise week2/merge
         if (one.ended || other.ended) {
             return other.ended;
         }
@@ -168,7 +165,6 @@ public final class MergingCursor extends EntryCursor {
         boolean newer = one.age < other.age;
         (newer ? other : one).hidden = true;
         return newer;
-        // exercise ends
     }
 
     /** A source cursor with the cached prefix of its current key. */

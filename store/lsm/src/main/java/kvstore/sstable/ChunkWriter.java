@@ -85,7 +85,6 @@ final class ChunkWriter {
     }
 
     private void flush() throws IOException {
-        // exercise week2/checksums
         for (int at = 0; at < filled; at += SsTableFormat.CHUNK_BYTES) {
             if (chunks == checksums.length) {
                 checksums = Arrays.copyOf(checksums, 2 * chunks);
@@ -96,6 +95,5 @@ final class ChunkWriter {
             file.append(buffer, 0, filled);
         }
         filled = 0;
-        // exercise ends
     }
 }

@@ -47,7 +47,6 @@ final class Lookup {
         reads = 0;
         bytesRead = 0;
         read(file, from, bytes, 0, there);
-        // exercise week2/find
         for (long offset = runStart; offset < runEnd; ) {
             int at = (int) (offset - from);
             int size = entry.parse(bytes, at, there - at, runEnd - offset);
@@ -67,7 +66,6 @@ final class Lookup {
             offset += size;
         }
         return null;
-        // exercise ends
     }
 
     /** Returns the I/O statistics of the last {@link #find}. */

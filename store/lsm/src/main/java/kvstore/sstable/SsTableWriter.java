@@ -66,24 +66,20 @@ public final class SsTableWriter {
                     "a value has at most " + Limits.MAX_VALUE_BYTES + " bytes (64 MiB): valueBytes=" + valueLength);
         }
         checkKey(key, keyOffset, keyLength);
-        // exercise week2/table-writer
         state = State.FAILED;
         writeKey(key, keyOffset, keyLength);
         writeInt(valueLength);
         out.write(value, valueOffset, valueLength);
         state = State.OPEN;
-        // exercise ends
     }
 
     /** Like {@link #add}, but adds a tombstone. */
     public void addTombstone(byte[] key, int keyOffset, int keyLength) throws IOException {
         checkKey(key, keyOffset, keyLength);
-        // exercise week2/table-writer
         state = State.FAILED;
         writeKey(key, keyOffset, keyLength);
         writeInt(SsTableFormat.TOMBSTONE);
         state = State.OPEN;
-        // exercise ends
     }
 
     /** Completes the table by writing the index, the checksums and the footer. No entries can be added afterwards. */
@@ -129,7 +125,6 @@ public final class SsTableWriter {
 
     /** Adds the key to the index, writes its length and bytes, copies it to {@link #lastKey}, and counts the entry. */
     private void writeKey(byte[] key, int offset, int length) throws IOException {
-        // exercise week2/table-writer
         index.add(key, offset, length, out.position());
         writeInt(length);
         out.write(key, offset, length);
@@ -139,7 +134,6 @@ public final class SsTableWriter {
         System.arraycopy(key, offset, lastKey, 0, length);
         lastKeyLength = length;
         entries++;
-        // exercise ends
     }
 
     private void writeInt(int value) throws IOException {

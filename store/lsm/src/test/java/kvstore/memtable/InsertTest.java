@@ -43,7 +43,7 @@ class InsertTest {
         insertNow(5, HEIGHT);
         insertNow(6, HEIGHT);
 
-        insertTwinAtSplice(5);
+        insertAtSplice(5);
 
         for (int level = 0; level < HEIGHT; level++) {
             assertThat(keys(level)).as("level %d", level).containsExactly(4, 5, 6);
@@ -70,13 +70,13 @@ class InsertTest {
         list.seek(splice, key(5), 0, 3);
         insertNow(5, HEIGHT);
 
-        if (insertTwinAtSplice(5)) {
-            Versions versions = list.versions();
-            int newest = versions.older(nodes.versions(nodes.next(nodes.head(), 0)));
-            assertThat(versions.sequence(newest))
-                    .as("sequence number of the newest version")
-                    .isEqualTo(100);
-        }
+        insertAtSplice(5);
+
+        Versions versions = list.versions();
+        int newest = versions.older(nodes.versions(nodes.next(nodes.head(), 0)));
+        assertThat(versions.sequence(newest))
+                .as("sequence number of the newest version")
+                .isEqualTo(100);
     }
 
     /**
@@ -87,7 +87,7 @@ class InsertTest {
         list.seek(splice, key(5), 0, 3);
         insertNow(5, 1);
 
-        insertTwinAtSplice(5);
+        insertAtSplice(5);
 
         assertThat(keys(0)).containsExactly(5);
         assertThat(keys(1)).isEmpty();
@@ -144,17 +144,6 @@ class InsertTest {
 
     private void insertAtSplice(int number) {
         list.insertNode(splice, HEIGHT, 100, key(number), 0, 3, Versions.TOMBSTONE);
-    }
-
-    /** Inserts a duplicate key. Adding its version is a separate exercise, and the result is false if that is unsolved. */
-    private boolean insertTwinAtSplice(int number) {
-        try {
-            insertAtSplice(number);
-            return true;
-        } catch (UnsupportedOperationException e) {
-            assertThat(e).hasMessageContaining("is not done yet");
-            return false;
-        }
     }
 
     private List<Integer> keys(int level) {

@@ -10,7 +10,6 @@ import java.util.HexFormat;
 import kvstore.Limits;
 import kvstore.codec.LittleEndian;
 import kvstore.repeat.TestData;
-import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -111,7 +110,7 @@ class DataEntryTest {
 
             assertThat(size).as("%d bytes may be read", available).isBetween(available < 13 ? available + 1 : 16, 16);
             int bound = available < 4 ? 9 : available < 13 ? 13 : 16;
-            Ungraded.check(() -> assertThat(size).isEqualTo(bound));
+            assertThat(size).isEqualTo(bound);
         }
     }
 

@@ -15,7 +15,6 @@ import java.util.Random;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.repeat.Sample;
-import kvstore.repeat.Ungraded;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.Tombstone;
 import org.jspecify.annotations.Nullable;
@@ -132,10 +131,8 @@ class SsTableDamageTest {
                 .isInstanceOfSatisfying(CorruptionException.class, e -> {
                     assertThat(e.file()).isEqualTo(file);
                     assertThat(e.offset()).isEqualTo(4096);
-                    Ungraded.check(() -> {
-                        assertThat(e.expected()).startsWith("bytes up to offset 8192 with checksum 0x");
-                        assertThat(e.found()).startsWith("checksum 0x");
-                    });
+                    assertThat(e.expected()).startsWith("bytes up to offset 8192 with checksum 0x");
+                    assertThat(e.found()).startsWith("checksum 0x");
                 });
     }
 

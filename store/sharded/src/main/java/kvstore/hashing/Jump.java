@@ -22,7 +22,6 @@ public final class Jump implements Placement {
 
     @Override
     public String nodeOf(long keyHash) {
-        // exercise week5/jump
         long random = keyHash;
         long here = 0;
         long next = 0;
@@ -32,7 +31,6 @@ public final class Jump implements Placement {
             next = (long) ((here + 1) * ((1L << 31) / (double) ((random >>> 33) + 1)));
         }
         return nodes.get((int) here);
-        // exercise ends
     }
 
     @Override

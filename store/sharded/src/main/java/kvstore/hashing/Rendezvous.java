@@ -21,7 +21,6 @@ public final class Rendezvous implements Placement {
 
     @Override
     public String nodeOf(long keyHash) {
-        // exercise week5/rendezvous
         int best = 0;
         long highest = Long.MIN_VALUE;
         for (int i = 0; i < hashes.length; i++) {
@@ -32,7 +31,6 @@ public final class Rendezvous implements Placement {
             }
         }
         return nodes.get(best);
-        // exercise ends
     }
 
     @Override

@@ -46,10 +46,8 @@ public final class Ring implements Placement {
 
     /** Returns the first point at or after a hash, wrapping around at the end of the ring. */
     Map.Entry<Long, String> next(long hash) {
-        // exercise week5/ring
         Map.Entry<Long, String> next = points.ceilingEntry(hash);
         return next == null ? points.firstEntry() : next;
-        // exercise ends
     }
 
     @Override

@@ -77,7 +77,6 @@ public final class MergedCursor implements Cursor {
     }
 
     private boolean nextOfAll() throws IOException {
-        // exercise week5/merge
         if (!begun) {
             begun = true;
             for (Source source : sources) {
@@ -88,7 +87,6 @@ public final class MergedCursor implements Cursor {
         }
         current = ahead.poll();
         return current != null;
-        // exercise ends
     }
 
     /** Advances a cursor to its next selected key and, if there is one, returns the cursor to the queue. */

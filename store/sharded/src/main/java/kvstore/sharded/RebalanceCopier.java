@@ -33,7 +33,6 @@ final class RebalanceCopier {
         if (record.step() != ListRecord.Step.COPYING) {
             return batch;
         }
-        // exercise week5/note-changes
         WriteBatch noted = new WriteBatch();
         Batches.forEach(batch, (key, value) -> {
             Batches.set(noted, key, value);
@@ -42,7 +41,6 @@ final class RebalanceCopier {
             }
         });
         return noted;
-        // exercise ends
     }
 
     /**
@@ -106,7 +104,6 @@ final class RebalanceCopier {
     }
 
     private int copyChanged(Server server) throws IOException {
-        // exercise week5/copy-changes
         List<byte[]> keys = new ArrayList<>();
         FencedWrites done = new FencedWrites(shards, record);
         long bytes = 0;
@@ -124,7 +121,6 @@ final class RebalanceCopier {
         copy(keys, shards.at(server).values(keys));
         done.send(); // delete the markers last, so that a crash causes the keys to be copied again
         return keys.size();
-        // exercise ends
     }
 
     private void copy(List<byte[]> keys, List<byte @Nullable []> values) throws IOException {

@@ -72,14 +72,12 @@ public final class ServerList {
     }
 
     Server serverOf(int slot) {
-        // exercise week5/owners
         Server owner = owners.get(slot);
         if (owner == null) {
             owner = Objects.requireNonNull(byName.get(placement.nodeOf(Hash.of(slot))));
             owners.set(slot, owner);
         }
         return owner;
-        // exercise ends
     }
 
     /** Returns the fraction of the key space that a server owns, from 0 to 1. */

@@ -42,7 +42,6 @@ final class DivergenceCheck {
                     Reason.OTHER_STORE,
                     "this is a copy of another store; check the address, or copy this store to a new directory");
         }
-        // exercise week6/judge
         if (request.getEpoch() > lineage.newest().epoch()) {
             return refuse(
                     Reason.REPLACED,
@@ -61,7 +60,6 @@ final class DivergenceCheck {
                             + ANEW);
         }
         return Optional.empty();
-        // exercise ends
     }
 
     /** Returns the refusal sent by a server that is no longer the leader. */

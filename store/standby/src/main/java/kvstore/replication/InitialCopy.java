@@ -15,7 +15,6 @@ final class InitialCopy {
      * copied key.
      */
     static KeyRange rest(Reader copied) throws IOException {
-        // exercise week6/resume-copy
         try (Cursor last = copied.scanReverse(KeyRange.all())) {
             if (!last.next()) {
                 return KeyRange.all();
@@ -23,6 +22,5 @@ final class InitialCopy {
             byte[] key = last.key();
             return KeyRange.of(Arrays.copyOf(key, key.length + 1), null);
         }
-        // exercise ends
     }
 }

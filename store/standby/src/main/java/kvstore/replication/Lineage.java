@@ -43,14 +43,12 @@ record Lineage(long store, List<Timeline> timelines) {
 
     /** Returns the timeline in which an operation was written. */
     Timeline of(long operation) {
-        // exercise week6/reign-of-an-operation
         for (int i = timelines.size() - 1; i > 0; i--) {
             if (timelines.get(i).after() < operation) {
                 return timelines.get(i);
             }
         }
         return timelines.get(0);
-        // exercise ends
     }
 
     /**
@@ -76,9 +74,7 @@ record Lineage(long store, List<Timeline> timelines) {
      * @param lastOperation the standby's last operation
      */
     Lineage promoted(long id, long lastOperation) {
-        // exercise week6/promotion
         return with(new Timeline(id, newest().epoch() + 1, lastOperation));
-        // exercise ends
     }
 
     /**

@@ -23,7 +23,6 @@ record ReceivedBatches(List<WriteBatch> each, WriteBatch all) {
     static ReceivedBatches of(List<Batch> messages, long next) throws IOException {
         List<WriteBatch> each = new ArrayList<>();
         WriteBatch all = new WriteBatch();
-        // exercise week6/batches
         long expected = next;
         for (Batch message : messages) {
             if (message.getFirst() != expected) {
@@ -36,7 +35,6 @@ record ReceivedBatches(List<WriteBatch> each, WriteBatch all) {
             expected += batch.size();
         }
         return new ReceivedBatches(each, all);
-        // exercise ends
     }
 
     private static IOException gap(long first, long expected) {

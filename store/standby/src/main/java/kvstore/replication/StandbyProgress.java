@@ -51,9 +51,7 @@ final class StandbyProgress {
     }
 
     private boolean isOver(Round round) {
-        // exercise week6/read-round
         return having(rounds, round.number()) >= needed && having(positions, round.position()) >= needed;
-        // exercise ends
     }
 
     private static int having(Map<Long, Long> each, long least) {
@@ -68,9 +66,7 @@ final class StandbyProgress {
 
     /** Returns whether enough standbys have persisted an operation. */
     synchronized boolean confirmed(long operation) {
-        // exercise week6/confirmed
         return having(positions, operation) >= needed;
-        // exercise ends
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.List;
 import kvstore.WriteBatch;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.repeat.TestData;
-import kvstore.repeat.Ungraded;
 import kvstore.replication.v1.Batch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,17 +33,17 @@ class ReceivedBatchesTest {
     void missingOperationsAreNoticed() {
         assertThatThrownBy(() -> ReceivedBatches.of(List.of(message(9, TWO)), 8))
                 .isInstanceOf(IOException.class)
-                .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 9 instead of 8")));
+                .satisfies(e -> assertThat(e).hasMessageContaining("operation 9 instead of 8"));
         assertThatThrownBy(() -> ReceivedBatches.of(List.of(message(8, TWO), message(11, ONE)), 8))
                 .isInstanceOf(IOException.class)
-                .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 11 instead of 10")));
+                .satisfies(e -> assertThat(e).hasMessageContaining("operation 11 instead of 10"));
     }
 
     @Test
     void duplicateOperationsAreDetected() {
         assertThatThrownBy(() -> ReceivedBatches.of(List.of(message(7, TWO)), 8))
                 .isInstanceOf(IOException.class)
-                .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 7 instead of 8")));
+                .satisfies(e -> assertThat(e).hasMessageContaining("operation 7 instead of 8"));
     }
 
     @ParameterizedTest

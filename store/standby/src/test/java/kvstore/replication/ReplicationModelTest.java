@@ -18,7 +18,6 @@ import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.repeat.Setting;
-import kvstore.repeat.Ungraded;
 import kvstore.replication.v1.Batch;
 import kvstore.replication.v1.FetchRequest;
 import kvstore.replication.v1.Refusal;
@@ -187,7 +186,7 @@ class ReplicationModelTest {
                 messages.remove(random.nextInt(messages.size() - 1));
                 assertThatThrownBy(() -> ReceivedBatches.of(messages, first), "a batch is missing")
                         .isInstanceOf(IOException.class)
-                        .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining(" instead of ")));
+                        .satisfies(e -> assertThat(e).hasMessageContaining(" instead of "));
             }
         }
     }

@@ -87,7 +87,6 @@ final class LogRewrite {
      * A failure from the rename on stops all writes, because it is unknown which log a restart will find.
      */
     private void switchTo(LogWriter writer, Path fresh) throws IOException {
-        // exercise week1/rewrite
         latch.check();
         copyAdded(writer);
         if (copiedSequence != map.visibleSequence()) {
@@ -107,7 +106,6 @@ final class LogRewrite {
             latch.fail(e);
             throw e;
         }
-        // exercise ends
     }
 
     /**

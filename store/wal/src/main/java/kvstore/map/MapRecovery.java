@@ -75,7 +75,6 @@ record MapRecovery(LogWriter log, InventoryFile inventory, long tornTailBytes) {
      * tail.
      */
     static ReadResult replay(LogReader reader, VersionedMap map) throws IOException {
-        // exercise week1/replay
         ReadResult last = new ReadResult.EndOfLog();
         while (true) {
             ReadResult result = reader.next();
@@ -89,6 +88,5 @@ record MapRecovery(LogWriter log, InventoryFile inventory, long tornTailBytes) {
                 return result instanceof ReadResult.EndOfLog ? last : result;
             }
         }
-        // exercise ends
     }
 }

@@ -341,7 +341,6 @@ final class MapStore implements KeyValueStore, ExpiryClock, TransactionCounters.
 
     /** Called only by the group commit leader. */
     void commitGroup(List<Operations> group, @Nullable Trace trace) throws IOException {
-        // exercise week1/commit-order
         long first = map.visibleSequence() + 1;
         if (options.durability() != Durability.NONE) {
             for (Operations batch : group) {
@@ -360,7 +359,6 @@ final class MapStore implements KeyValueStore, ExpiryClock, TransactionCounters.
         map.publish(next - 1);
         MapSteps.applied(trace, next - first);
         rewriter.beginIfMostlyDead();
-        // exercise ends
     }
 
     /** Gives the {@link RewriteScheduler} access to the current log. */

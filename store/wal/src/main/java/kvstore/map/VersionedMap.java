@@ -74,13 +74,11 @@ final class VersionedMap {
          */
         @Nullable
         Version asOf(long sequence) {
-            // exercise week1/versions
             Version version = this;
             while (version != null && version.sequence > sequence) {
                 version = version.older;
             }
             return version;
-            // exercise ends
         }
 
         long sequence() {
@@ -129,7 +127,6 @@ final class VersionedMap {
 
     /** @param latest none of the versions is visible at a higher sequence number */
     private void keepWhatIsSeen(List<Hidden> versions, long latest) {
-        // exercise week1/let-go
         long moment = moments.newestUpTo(latest);
         for (Hidden one : versions) {
             if (one.version().sequence <= moment) {
@@ -138,7 +135,6 @@ final class VersionedMap {
                 unlink(one);
             }
         }
-        // exercise ends
     }
 
     /** Keeps the version's {@code older} link, so a reader positioned on it can still reach the older versions. */
@@ -161,7 +157,6 @@ final class VersionedMap {
      * directions. The replaced version joins {@link #hidden}. A null value is a delete; an absent key needs none.
      */
     private void set(byte[] key, byte @Nullable [] value, long sequence) {
-        // exercise week1/versions
         Version newest = entries.get(key);
         count(key, newest == null ? null : newest.value, value);
         if (newest == null && value == null) {
@@ -173,7 +168,6 @@ final class VersionedMap {
             newest.newer = version;
             hidden.add(new Hidden(key, newest));
         }
-        // exercise ends
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // single writer

@@ -259,7 +259,6 @@ public final class Committer {
 
     /** Makes the caller the leader and returns {@code null} if there is no leader; otherwise enqueues the caller. */
     private @Nullable Waiter leadOrWait(@Nullable Operations operations, @Nullable Trace trace) {
-        // exercise week1/lead-or-wait
         synchronized (monitor) {
             if (!busy) {
                 busy = true;
@@ -270,7 +269,6 @@ public final class Committer {
             queued = waiting.size;
             return waiter;
         }
-        // exercise ends
     }
 
     private void lead(Operations own, @Nullable Trace trace) throws IOException {
@@ -346,7 +344,6 @@ public final class Committer {
 
     /** Moves queued batches into the group, and returns whether any of them is traced. */
     private boolean gatherWaiting(long ownBytes) {
-        // exercise week1/gather
         boolean traced = false;
         synchronized (monitor) {
             long bytes = ownBytes;
@@ -364,7 +361,6 @@ public final class Committer {
             queued = waiting.size;
         }
         return traced;
-        // exercise ends
     }
 
     /** Returns the number of committed groups. */
@@ -379,7 +375,6 @@ public final class Committer {
 
     /** @param members the number of batches in the group that just finished */
     private void passLeadership(int members) {
-        // exercise week1/lead-or-wait
         Waiter next;
         synchronized (monitor) {
             concurrentWriters = members + waiting.size;
@@ -392,7 +387,6 @@ public final class Committer {
         if (next != null) {
             next.lead();
         }
-        // exercise ends
     }
 
     private enum State {
@@ -465,7 +459,6 @@ public final class Committer {
          * @param yields how many times to yield before parking. With quick groups, yielding avoids wake-ups
          */
         State await(int yields, AdaptiveYield yielder) {
-            // exercise week1/wait
             int left = yields;
             while (left > 0 && state == State.WAITS) {
                 left = yielder.tryYield() ? left - 1 : 0;
@@ -480,7 +473,6 @@ public final class Committer {
                 Thread.currentThread().interrupt();
             }
             return state;
-            // exercise ends
         }
 
         void lead() {

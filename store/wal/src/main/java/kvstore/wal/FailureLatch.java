@@ -17,19 +17,15 @@ public final class FailureLatch {
 
     /** Throws if a failure has been recorded. */
     public void check() throws WritesStoppedException {
-        // exercise week1/failure-latch
         Throwable failure = firstFailure.get();
         if (failure != null) {
             throw new WritesStoppedException(failure);
         }
-        // exercise ends
     }
 
     /** Stops all writes. Only the first failure is recorded. */
     public void fail(Throwable failure) {
-        // exercise week1/failure-latch
         firstFailure.compareAndSet(null, failure);
-        // exercise ends
     }
 
     public boolean failed() {

@@ -61,7 +61,6 @@ final class LogFormat {
         }
 
         byte[] encode() {
-            // exercise week1/file-header
             byte[] bytes = new byte[FILE_HEADER_BYTES];
             LittleEndian.putInt(bytes, MAGIC_OFFSET, MAGIC);
             LittleEndian.putInt(bytes, VERSION_OFFSET, version);
@@ -70,7 +69,6 @@ final class LogFormat {
             LittleEndian.putLong(bytes, FILE_SYNCED_TO_OFFSET, syncedTo);
             LittleEndian.putInt(bytes, FILE_CHECKSUM_OFFSET, new Crc32c().of(bytes, 0, FILE_CHECKSUM_OFFSET));
             return bytes;
-            // exercise ends
         }
 
         static FileHeader decode(byte[] bytes) {

@@ -205,7 +205,6 @@ public final class LogReader implements Closeable {
         if (left < LogFormat.RECORD_HEADER_BYTES) {
             return tornOrDamaged(left + " of " + LogFormat.RECORD_HEADER_BYTES + " header bytes");
         }
-        // exercise week1/read-record
         int at = window.at(position, LogFormat.RECORD_HEADER_BYTES);
         byte[] bytes = window.bytes();
         int storedHeader = LittleEndian.getInt(bytes, at + LogFormat.HEADER_CHECKSUM_OFFSET);
@@ -230,7 +229,6 @@ public final class LogReader implements Closeable {
             return tornOrDamaged("payload checksum " + hex(actualPayload) + " instead of " + hex(storedPayload));
         }
         return accept(sequence, count, length, payload, recordSyncedTo);
-        // exercise ends
     }
 
     private ReadResult accept(long sequence, int count, int length, int payload, long recordSyncedTo)
@@ -282,14 +280,12 @@ public final class LogReader implements Closeable {
      * the mark.
      */
     private boolean continuesAfterMark() throws IOException {
-        // exercise week1/mark
         long after = position + LogFormat.RECORD_HEADER_BYTES;
         if (!isSoundHeader(after)) {
             return false;
         }
         int at = window.at(after, LogFormat.RECORD_HEADER_BYTES);
         return LittleEndian.getLong(window.bytes(), at + LogFormat.SEQUENCE_OFFSET) == nextSequence;
-        // exercise ends
     }
 
     private ReadResult acceptDamagedMark() {
@@ -335,12 +331,10 @@ public final class LogReader implements Closeable {
 
     /** Throws {@link #damaged} if a header proves that the bad record was durable; otherwise returns a torn tail. */
     private ReadResult tornOrDamaged(String what) throws IOException {
-        // exercise week1/torn-or-damaged
         if (highestSyncedToAfter(position) >= nextSequence) {
             throw damaged(what);
         }
         return new ReadResult.TornTail(position, bytesAfter(position), what);
-        // exercise ends
     }
 
     /** Returns the exception for a next record that was once durable but is now missing or invalid. */
@@ -426,7 +420,6 @@ public final class LogReader implements Closeable {
      * and the offset, decides the rest.
      */
     private long highestSyncedToAfter(long from) throws IOException {
-        // exercise week1/torn-or-damaged
         long highest = -1;
         for (long offset = from; offset < contentEnd && offset <= size - LogFormat.RECORD_HEADER_BYTES; offset++) {
             int at = window.at(offset, LogFormat.RECORD_HEADER_BYTES);
@@ -441,7 +434,6 @@ public final class LogReader implements Closeable {
             }
         }
         return highest;
-        // exercise ends
     }
 
     private static String hex(int value) {

@@ -254,7 +254,6 @@ public final class LogWriter implements Closeable {
 
     /** Writes and fsyncs all records, then appends and fsyncs a mark. A log that ends in a mark needs no recovery. */
     public void mark() throws IOException {
-        // exercise week1/mark
         if (!endsInMark) {
             write();
             force();
@@ -265,7 +264,6 @@ public final class LogWriter implements Closeable {
             }
             endsInMark = true;
         }
-        // exercise ends
     }
 
     /**
@@ -321,7 +319,6 @@ public final class LogWriter implements Closeable {
 
     /** Appends the header of a record with this payload and {@code count} operations to the buffer. */
     private void putHeader(byte[] payload, int offset, int length, int count) {
-        // exercise week1/record-header
         int at = buffered;
         LittleEndian.putInt(
                 buffer, at + LogFormat.PAYLOAD_CHECKSUM_OFFSET, payloadChecksum.of(payload, offset, length));
@@ -332,6 +329,5 @@ public final class LogWriter implements Closeable {
         LittleEndian.putInt(
                 buffer, at + LogFormat.HEADER_CHECKSUM_OFFSET, headerChecksum.of(buffer, at, file.size() + buffered));
         buffered += LogFormat.RECORD_HEADER_BYTES;
-        // exercise ends
     }
 }

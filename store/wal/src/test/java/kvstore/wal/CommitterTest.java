@@ -60,7 +60,7 @@ class CommitterTest {
         harness.letAll();
     }
 
-    /** Reads the field, because its effect on grouping depends on timing and on later exercises. */
+    /** Reads the field, because its effect on grouping depends on timing. */
     @Test
     void waitingWriterIsCountedAsQueued() throws Exception {
         harness.leader("a");

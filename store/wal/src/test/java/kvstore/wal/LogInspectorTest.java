@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import kvstore.CorruptionException;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.Test;
 
 class LogInspectorTest {
@@ -52,10 +51,10 @@ class LogInspectorTest {
         describe(image);
 
         assertThat(lines).last().asString().contains("offset 73", "11 bytes");
-        Ungraded.check(() -> assertThat(lines)
+        assertThat(lines)
                 .last()
                 .isEqualTo("offset 73: torn tail of 11 bytes (11 of 32 header bytes);"
-                        + " recovery keeps the 1 records before it"));
+                        + " recovery keeps the 1 records before it");
     }
 
     @Test

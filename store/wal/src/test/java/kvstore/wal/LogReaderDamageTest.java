@@ -11,7 +11,6 @@ import kvstore.CorruptionException;
 import kvstore.Limits;
 import kvstore.UnsupportedFormatException;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,9 +63,9 @@ class LogReaderDamageTest {
         assertThatThrownBy(image.flipped(insideItsPayload, 3)::read)
                 .isInstanceOf(CorruptionException.class)
                 .hasMessageContaining(LogHarness.LOG + " at offset " + second)
-                .satisfies(e -> Ungraded.check(() -> assertThat(e)
+                .satisfies(e -> assertThat(e)
                         .hasMessageContaining("the record of operation 2, which was durable")
-                        .hasMessageContaining("payload checksum")));
+                        .hasMessageContaining("payload checksum"));
     }
 
     @Test
@@ -132,7 +131,7 @@ class LogReaderDamageTest {
 
         assertThat(reading.operations()).isEmpty();
         assertThat(reading.tornTail().offset()).isEqualTo(LogFormat.FILE_HEADER_BYTES);
-        Ungraded.check(() -> assertThat(reading.tornTail().why()).startsWith("header checksum"));
+        assertThat(reading.tornTail().why()).startsWith("header checksum");
     }
 
     @ParameterizedTest
@@ -144,8 +143,7 @@ class LogReaderDamageTest {
 
         assertThatThrownBy(changed::read)
                 .isInstanceOf(CorruptionException.class)
-                .satisfies(e -> Ungraded.check(
-                        () -> assertThat(e).hasMessageContaining("length " + Integer.toUnsignedString(length))));
+                .satisfies(e -> assertThat(e).hasMessageContaining("length " + Integer.toUnsignedString(length)));
     }
 
     @Test
@@ -158,8 +156,7 @@ class LogReaderDamageTest {
                 Limits.MAX_BATCH_BYTES);
 
         assertThat(changed.read().tornTail().offset()).isEqualTo(LogFormat.FILE_HEADER_BYTES);
-        Ungraded.check(() -> assertThat(changed.read().tornTail().why())
-                .isEqualTo("5 of " + Limits.MAX_BATCH_BYTES + " payload bytes"));
+        assertThat(changed.read().tornTail().why()).isEqualTo("5 of " + Limits.MAX_BATCH_BYTES + " payload bytes");
     }
 
     @Test
@@ -170,9 +167,9 @@ class LogReaderDamageTest {
 
         assertThatThrownBy(changed::read)
                 .isInstanceOf(CorruptionException.class)
-                .satisfies(e -> Ungraded.check(() -> assertThat(e)
+                .satisfies(e -> assertThat(e)
                         .hasMessageContaining("offset " + (second + LogFormat.SEQUENCE_OFFSET))
-                        .hasMessageContaining("expected sequence number 2, found sequence number 3")));
+                        .hasMessageContaining("expected sequence number 2, found sequence number 3"));
     }
 
     @Test
@@ -182,8 +179,7 @@ class LogReaderDamageTest {
 
         assertThatThrownBy(changed::read)
                 .isInstanceOf(CorruptionException.class)
-                .satisfies(e ->
-                        Ungraded.check(() -> assertThat(e).hasMessageContaining("expected 2 operations, found 1")));
+                .satisfies(e -> assertThat(e).hasMessageContaining("expected 2 operations, found 1"));
     }
 
     @Test
@@ -193,7 +189,7 @@ class LogReaderDamageTest {
 
         assertThatThrownBy(changed::read)
                 .isInstanceOf(CorruptionException.class)
-                .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("count 0")));
+                .satisfies(e -> assertThat(e).hasMessageContaining("count 0"));
     }
 
     @Test
@@ -204,8 +200,7 @@ class LogReaderDamageTest {
 
         assertThatThrownBy(changed::read)
                 .isInstanceOf(CorruptionException.class)
-                .satisfies(e -> Ungraded.check(
-                        () -> assertThat(e).hasMessageContaining("expected synced_to below 1, found synced_to 1")));
+                .satisfies(e -> assertThat(e).hasMessageContaining("expected synced_to below 1, found synced_to 1"));
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import kvstore.CorruptionException;
-import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -70,12 +69,10 @@ class LogReaderTornTailTest {
                 image.flipped(image.length() - 1, 0).read().tornTail().why();
 
         assertThat(List.of(shortHeader, shortPayload, badHeader, badPayload)).noneMatch(String::isBlank);
-        Ungraded.check(() -> {
-            assertThat(shortHeader).isEqualTo("11 of 32 header bytes");
-            assertThat(shortPayload).isEqualTo("4 of 5 payload bytes");
-            assertThat(badHeader).startsWith("header checksum 0x");
-            assertThat(badPayload).startsWith("payload checksum 0x");
-        });
+        assertThat(shortHeader).isEqualTo("11 of 32 header bytes");
+        assertThat(shortPayload).isEqualTo("4 of 5 payload bytes");
+        assertThat(badHeader).startsWith("header checksum 0x");
+        assertThat(badPayload).startsWith("payload checksum 0x");
     }
 
     @Test
@@ -208,8 +205,7 @@ class LogReaderTornTailTest {
 
         assertThatThrownBy(image.flipped(second - 1, 0)::read)
                 .isInstanceOf(CorruptionException.class)
-                .satisfies(e -> Ungraded.check(
-                        () -> assertThat(e).hasMessageContaining("the record of operation 1, which was durable")));
+                .satisfies(e -> assertThat(e).hasMessageContaining("the record of operation 1, which was durable"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import kvstore.VerifyReport.FileReport;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.Test;
 
 class LogVerifierTest {
@@ -30,8 +29,8 @@ class LogVerifierTest {
 
         assertThat(report.damage()).isEmpty();
         assertThat(report.note()).contains("36 bytes at offset 36");
-        Ungraded.check(() -> assertThat(report.note())
-                .isEqualTo("torn tail of 36 bytes at offset 36 (4 of 5 payload bytes), which the next open cuts off"));
+        assertThat(report.note())
+                .isEqualTo("torn tail of 36 bytes at offset 36 (4 of 5 payload bytes), which the next open cuts off");
     }
 
     @Test

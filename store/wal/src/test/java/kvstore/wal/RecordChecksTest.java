@@ -139,7 +139,7 @@ class RecordChecksTest {
                 return Outcome.END;
             }
             return result instanceof ReadResult.TornTail ? Outcome.NOT_BELIEVED : Outcome.BELIEVED;
-        } catch (CorruptionException | UnsupportedOperationException e) { // classifying it may be an unsolved exercise
+        } catch (CorruptionException e) {
             return Outcome.NOT_BELIEVED;
         }
     }

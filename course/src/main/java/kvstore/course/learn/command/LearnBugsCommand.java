@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         description = "Counts how many planted bugs your own tests find.",
         footer = {
             "",
-            "Your own tests are the classes in src/test/java of your copy that our module does not have; 'start' "
+            "Weeks 7, 8 and 11 have planted bugs. Your own tests are the classes in src/test/java of your copy that our module does not have; 'start' "
                     + "creates a first one, FirstTest. They run against our sources, first without a bug, then "
                     + "with each bug. Exit status 1 if they do not compile, or fail without a bug."
         })

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
         description = "Compiles and tests your copy, and names the next exercise.",
         footer = {
             "",
-            "Without TASK, the week's final randomised test runs once all exercises pass. In weeks 1 to 6, the"
-                    + " exercises of the deeper track are included once you have written one of them.",
+            "Without TASK, the week's final randomised test runs once all exercises pass.",
             "",
             "Exit status 0 if the requested exercises are done, otherwise 1. A test that runs for more than 60 "
                     + "seconds is stopped. After two such tests, the rest is skipped."

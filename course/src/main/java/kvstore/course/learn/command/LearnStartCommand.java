@@ -19,12 +19,12 @@ import picocli.CommandLine.Parameters;
         name = "start",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description = "Copies a week's main path, with stubs in place of the exercises.",
+        description = "Copies a week's code, with stubs in place of the exercises.",
         footer = {
             "",
             "A directory that is not empty is refused; nothing is overwritten. With TASK, removes that"
                     + " exercise's lines from an existing copy, and saves your version next to the file, as"
-                    + " FILE.mine. A TASK outside the main path first adds the week's production code."
+                    + " FILE.mine. For an own design, it adds the files."
         })
 @Uses({})
 final class LearnStartCommand implements Callable<Integer> {
@@ -56,8 +56,7 @@ final class LearnStartCommand implements Callable<Integer> {
         for (String line : start(learning)) {
             context.out().println(line);
         }
-        context.out()
-                .println("Then: ./kv learn check " + target.words(task == null ? learning.first(signatures) : task));
+        context.out().println("Then: ./kv learn check " + target.words(task == null ? learning.first() : task));
         return ExitStatus.DONE;
     }
 

@@ -13,25 +13,25 @@ import org.junit.jupiter.api.io.TempDir;
 
 @LongTest
 class LearnBugsCommandTest {
-    private static final String BUG = "empty-value-taken-for-deletion";
+    private static final String BUG = "buffered-delete-ignored";
 
     private static final String TEST = """
-            package mine;
+            package kvstore.optimistic;
 
+            import static kvstore.optimistic.Stores.bytes;
             import static org.assertj.core.api.Assertions.assertThat;
 
             import kvstore.KeyValueStore;
-            import kvstore.StoreOptions;
-            import kvstore.map.MapEngine;
+            import kvstore.StoreTransaction;
             import org.junit.jupiter.api.Test;
-            import org.junit.jupiter.api.io.TempDir;
 
-            class EmptyTest {
+            class MyTest {
                 @Test
-                void emptyValueDiffersFromAnAbsentKey(@TempDir java.nio.file.Path directory) throws Exception {
-                    try (KeyValueStore store = new MapEngine().open(directory, StoreOptions.defaults())) {
-                        store.put(new byte[] {1}, new byte[0]);
-                        assertThat(store.get(new byte[] {1})).%s;
+                void deletedKeyIsAbsent() throws Exception {
+                    try (KeyValueStore store = new OptimisticStore(Stores.with("a=1"), Isolation.SERIALIZABLE);
+                            StoreTransaction transaction = store.beginTransaction()) {
+                        transaction.delete(bytes("a"));
+                        assertThat(transaction.get(bytes("a"))).%s;
                     }
                 }
             }
@@ -49,69 +49,65 @@ class LearnBugsCommandTest {
     @BeforeEach
     void start() {
         copy = temporary.resolve("copy").toString();
-        mine = Path.of(copy, "week1-wal/src/test/java/mine");
-        assertThat(run.kv("learn", "start", "week1", "--into", copy)).isZero();
-        assertThat(run.kv("learn", "start", "week1", "file-header", "--into", copy))
-                .isZero();
+        mine = Path.of(copy, "week11-transactions/src/test/java/kvstore/optimistic");
+        assertThat(run.kv("learn", "start", "week11", "--into", copy)).isZero();
     }
 
     @Test
     void testThatIsRedBecauseOfABugKillsIt() throws IOException {
-        Files.writeString(mine.resolve("EmptyTest.java"), TEST.formatted("isEmpty()"));
+        Files.writeString(mine.resolve("MyTest.java"), TEST.formatted("isNull()"));
 
         assertThat(bugs("--bug", BUG)).isZero();
 
         assertThat(run.output())
                 .contains(
                         "2 tests of yours pass on our sources.",
-                        "killed    " + BUG + "  by mine.EmptyTest#emptyValueDiffersFromAnAbsentKey",
+                        "killed    " + BUG + "  by kvstore.optimistic.MyTest#deletedKeyIsAbsent",
                         "Score: 1 of 1 bug killed.");
     }
 
     @Test
     void survivingBugShowsItsEffectButNotItsLocation() {
-        copy = temporary.resolve("only the main path").toString();
-        run.kv("learn", "start", "week1", "--into", copy);
-
         assertThat(bugs("--bug", BUG)).isZero();
 
         assertThat(run.output())
                 .contains(
-                        "survived  " + BUG + "  P13 Read semantics",
-                        "Keys with empty values disappear.",
+                        "survived  " + BUG + "  P23 ",
+                        "A transaction reads a value that it has deleted.",
                         "Score: 0 of 1 bug killed.",
                         "./kv crash-lab --bug " + BUG)
-                .doesNotContain("VersionedMap");
+                .doesNotContain("OptimisticTransaction");
     }
 
     @Test
     void testThatIsRedWithoutABugGetsNoScore() throws IOException {
-        Files.writeString(mine.resolve("EmptyTest.java"), TEST.formatted("isNull()"));
+        Files.writeString(mine.resolve("MyTest.java"), TEST.formatted("isNotNull()"));
 
         assertThat(bugs("--bug", BUG)).isEqualTo(1);
 
         assertThat(run.output())
-                .contains("Your tests fail on our sources", "mine.EmptyTest#emptyValueDiffersFromAnAbsentKey")
+                .contains("Your tests fail on our sources", "kvstore.optimistic.MyTest#deletedKeyIsAbsent")
                 .doesNotContain("Score");
     }
 
     @Test
     void testThatDoesNotCompileIsNamedWithItsLine() throws IOException {
-        Files.writeString(mine.resolve("EmptyTest.java"), TEST.formatted("isTheWay()"));
+        Files.writeString(mine.resolve("MyTest.java"), TEST.formatted("isTheWay()"));
 
         assertThat(bugs()).isEqualTo(1);
 
-        assertThat(run.output()).contains("Your tests do not compile", "mine/EmptyTest.java:16:", "isTheWay");
+        assertThat(run.output()).contains("Your tests do not compile", "optimistic/MyTest.java:16:", "isTheWay");
     }
 
     @Test
     void testWhoseDirectoryIsThatOfAnotherPackageIsNamed() throws IOException {
         Files.writeString(
-                mine.resolve("EmptyTest.java"), TEST.formatted("isEmpty()").replace("package mine;", "package yours;"));
+                mine.resolve("MyTest.java"),
+                TEST.formatted("isNull()").replace("package kvstore.optimistic;", "package yours;"));
 
         assertThat(bugs()).isNotZero();
 
-        assertThat(run.errors()).contains("the package in ", "EmptyTest.java does not fit its directory");
+        assertThat(run.errors()).contains("the package in ", "MyTest.java does not fit its directory");
     }
 
     @Test
@@ -125,14 +121,21 @@ class LearnBugsCommandTest {
 
     @Test
     void unknownBugIsAnsweredWithThoseOfTheWeek() {
-        assertThat(bugs("--bug", "batch-splits")).isNotZero();
+        assertThat(bugs("--bug", "buffered-delete")).isNotZero();
 
-        assertThat(run.errors()).contains("there is no bug 'batch-splits' in week1", "batch-split");
+        assertThat(run.errors()).contains("there is no bug 'buffered-delete' in week11", BUG);
+    }
+
+    @Test
+    void weekWithoutPlantedBugsNamesThoseThatHaveSome() {
+        assertThat(run.kv("learn", "bugs", "week1")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("week1 has no planted bugs; choose one of week7, week8, week11");
     }
 
     private int bugs(String... more) {
         String[] words = new String[5 + more.length];
-        System.arraycopy(new String[] {"learn", "bugs", "week1", "--into", copy}, 0, words, 0, 5);
+        System.arraycopy(new String[] {"learn", "bugs", "week11", "--into", copy}, 0, words, 0, 5);
         System.arraycopy(more, 0, words, 5, more.length);
         return run.kv(words);
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LearnCommandTest {
-    private static final String LATCH = "week1-wal/src/main/java/kvstore/wal/FailureLatch.java";
+    private static final String STORE = "week1-wal/src/main/java/kvstore/naive/map/NaiveStore.java";
 
     private final Run run = new Run(Path.of("unused"));
 
@@ -40,52 +40,46 @@ class LearnCommandTest {
                 .contains("exercises of week1", "Next: naive-write", "docs/week1/00-naive-store.md")
                 .contains("Then: ./kv learn check week1 naive-write --into ");
 
-        assertThat(learn("check", "week1", "file-header")).isEqualTo(1);
+        assertThat(learn("check", "week1", "naive-write")).isEqualTo(1);
         assertThat(run.output())
-                .contains(
-                        "next  file-header",
-                        "LogFormat.java:",
-                        "rule   P5 Corruption detection: ",
-                        "docs/contracts/errors.md")
-                .contains("  test   ", "LogFormatTest.java:", "kv learn check week1")
+                .contains("next  naive-write", "NaiveStore.java:", "rule   P1 ", "docs/contracts/")
+                .contains("  test   ", "NaiveStoreTest.java:", "kv learn check week1")
                 .doesNotContain("hint", "First failing test", "not done yet");
 
-        assertThat(learn("solution", "week1", "file-header", "--put")).isZero();
-        assertThat(learn("check", "week1", "file-header")).isZero();
+        assertThat(learn("solution", "week1", "naive-write", "--put")).isZero();
+        assertThat(learn("check", "week1", "naive-write")).isZero();
         assertThat(run.output())
                 .containsSubsequence(
-                        "done  file-header",
+                        "done  naive-write",
                         "Done.\nA final test can still find mistakes: 'kv learn check week1' runs it",
-                        "\n\nNext: record-header, ")
+                        "\n\nNext: naive-replay, ")
                 .doesNotContain("Note: ");
     }
 
     @Test
     @GateTest
     void aFailureComesFirstThenASmallHintAndTheWholeOneOnRequest() throws IOException {
-        startDeeperTrack();
-        Path format = Path.of(copy, "week1-wal/src/main/java/kvstore/wal/LogFormat.java");
-        String begun = Files.readString(format)
-                .replaceFirst(
-                        "throw new Unsupported[^;]*file-header[^;]*;",
-                        "System.out.println(42); return new byte[FILE_HEADER_BYTES];");
-        Files.writeString(format, begun);
+        learn("start", "week1");
+        learn("solution", "week1", "naive-write", "--put");
+        edit(
+                STORE,
+                "byte[] line = (key + \"=\"",
+                "System.out.println(42); map.put(key, value); byte[] line = (key + \"=\"");
 
-        learn("check", "week1", "file-header");
+        learn("check", "week1", "naive-write");
 
         assertThat(run.output())
                 .containsSubsequence(
-                        "First failing test: LogFormatTest#theBytesOfAFileHeaderArePinned",
-                        "LogFormatTest.java:",
+                        "First failing test: NaiveStoreTest#failedAppendLeavesTheMapUnchanged",
+                        "NaiveStoreTest.java:",
                         "Printed during this test:",
                         "| 42",
-                        "hint   Write each field",
-                        "more   ./kv learn hint week1 file-header",
-                        "Next: file-header")
-                .doesNotContain("Crc32c", "again: mvn", "  seed ", "promise: ");
-        assertThat(learn("hint", "week1", "file-header")).isZero();
-        assertThat(run.output())
-                .contains("Write each field", "new Crc32c()", "deeper/week1/01-record-layout.md, step 1");
+                        "hint   Change the map only",
+                        "more   ./kv learn hint week1 naive-write",
+                        "Next: naive-write")
+                .doesNotContain("getBytes", "again: mvn", "  seed ", "promise: ");
+        assertThat(learn("hint", "week1", "naive-write")).isZero();
+        assertThat(run.output()).contains("Build the line", "getBytes(UTF_8)", "week1/00-naive-store.md, step 1");
     }
 
     @Test
@@ -94,7 +88,7 @@ class LearnCommandTest {
 
         assertThat(Path.of(copy, "README.md"))
                 .content()
-                .contains("<details><summary><code>file-header</code></summary>\n\nWrite each field ");
+                .contains("<details><summary><code>naive-write</code></summary>\n\nBuild the line ");
     }
 
     @Test
@@ -140,14 +134,14 @@ class LearnCommandTest {
 
     @Test
     void unknownTaskListsValidTasks() {
-        assertThat(learn("solution", "week1", "file-heder")).isEqualTo(2);
+        assertThat(learn("solution", "week1", "naive-wrte")).isEqualTo(2);
 
         assertThat(run.errors())
-                .contains("there is no task 'file-heder' in week1, only naive-write, ", "did you mean file-header?");
+                .contains("there is no task 'naive-wrte' in week1, only naive-write, ", "did you mean naive-write?");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"check week1", "check week1 --watch", "solution week1 mark --put"})
+    @ValueSource(strings = {"check week1", "check week1 --watch", "solution week1 naive-write --put"})
     void missingWorkingCopyPrintsHowToCreateOne(String command) {
         assertThat(learn(command.split(" "))).isEqualTo(4);
 
@@ -158,26 +152,26 @@ class LearnCommandTest {
     @Test
     @LongTest
     void aFileThatIsMissingIsAddedAgainWithItsExercise() throws IOException {
-        startDeeperTrack();
-        String before = Files.readString(Path.of(copy, LATCH));
-        Files.delete(Path.of(copy, LATCH));
+        learn("start", "week1");
+        String before = Files.readString(Path.of(copy, STORE));
+        Files.delete(Path.of(copy, STORE));
 
-        learn("check", "week1", "file-header");
+        learn("check", "week1", "naive-write");
 
-        assertThat(run.output()).contains("FailureLatch.java was added.");
-        assertThat(Path.of(copy, LATCH)).hasContent(before);
+        assertThat(run.output()).contains("NaiveStore.java was added.");
+        assertThat(Path.of(copy, STORE)).hasContent(before);
     }
 
     @Test
     @LongTest
     void moduleCompileErrorShowsFileAndLine() throws IOException {
-        startDeeperTrack();
-        Path latch = Path.of(copy, LATCH);
-        Files.writeString(latch, Files.readString(latch).replace("return firstFailure.get() != null;", "return 1;"));
+        learn("start", "week1");
+        Path store = Path.of(copy, STORE);
+        Files.writeString(store, Files.readString(store).replace("log.close();", "int count = log;"));
 
-        assertThat(learn("check", "week1", "failure-latch")).isEqualTo(1);
+        assertThat(learn("check", "week1", "naive-write")).isEqualTo(1);
 
-        assertThat(run.output()).contains("does not compile, so no test was run", latch + ":", ": incompatible types");
+        assertThat(run.output()).contains("does not compile, so no test was run", store + ":", ": incompatible types");
     }
 
     @Test
@@ -218,15 +212,15 @@ class LearnCommandTest {
     @Test
     @LongTest
     void aTestThatIsNotOursAnyMoreIsMentioned() throws IOException {
-        startDeeperTrack();
-        Path test = Path.of(copy, "week1-wal/src/test/java/kvstore/wal/FailureLatchTest.java");
+        learn("start", "week1");
+        Path test = Path.of(copy, "week1-wal/src/test/java/kvstore/naive/map/NaiveStoreTest.java");
         Files.writeString(test, Files.readString(test) + "// mine\n");
 
-        learn("check", "week1", "file-header");
+        learn("check", "week1", "naive-write");
 
         assertThat(run.output())
                 .contains(
-                        "Note: week1-wal/src/test/java/kvstore/wal/FailureLatchTest.java differs from the repository's");
+                        "Note: week1-wal/src/test/java/kvstore/naive/map/NaiveStoreTest.java differs from the repository's");
     }
 
     @Test
@@ -234,82 +228,85 @@ class LearnCommandTest {
     void anExerciseThatNeedsAnEarlierOneLeadsToThat() {
         learn("start", "week5");
 
-        assertThat(learn("check", "week5", "merge")).isEqualTo(1);
+        assertThat(learn("check", "week5", "simple-router")).isEqualTo(1);
 
         assertThat(run.output())
-                .contains("merge needs an earlier exercise.\n\nNext: owners, ")
+                .contains("simple-router needs an earlier exercise.\n\nNext: simple-ring, ")
                 .doesNotContain("hint");
     }
 
     @Test
     @LongTest
     void aMarkerThatIsGoneIsMentioned() throws IOException {
-        startDeeperTrack();
-        Path latch = Path.of(copy, LATCH);
-        Files.writeString(latch, Files.readString(latch).replace("// exercise ends", ""));
+        learn("start", "week1");
+        Path store = Path.of(copy, STORE);
+        Files.writeString(store, Files.readString(store).replace("// exercise ends", ""));
 
-        learn("check", "week1", "file-header");
+        learn("check", "week1", "naive-write");
 
         assertThat(run.output())
                 .containsOnlyOnce("Note: a marker")
                 .contains(
                         " is missing in ",
-                        "FailureLatch.java; without it, 'kv learn solution --put' does not work there.");
+                        "NaiveStore.java; without it, 'kv learn solution --put' does not work there.");
     }
 
     @Test
     void aSolutionIsPrintedWithItsPlaceAndNothingIsChanged() {
-        assertThat(run.kv("learn", "solution", "week1", "failure-latch")).isZero();
+        assertThat(run.kv("learn", "solution", "week1", "naive-write")).isZero();
 
         assertThat(run.output())
                 .contains(
-                        "store/wal/src/main/java/kvstore/wal/FailureLatch.java:",
-                        "throw new WritesStoppedException(failure);",
-                        "firstFailure.compareAndSet(null, failure);")
+                        "week1-wal/src/main/java/kvstore/naive/map/NaiveStore.java:",
+                        "map.put(key, value);",
+                        "log.force();")
                 .doesNotContain("// exercise");
     }
 
     @Test
     void solutionBacksUpReplacedCode() throws IOException {
-        startDeeperTrack();
-        Path latch = Path.of(copy, LATCH);
-        String before = Files.readString(latch);
+        learn("start", "week1");
+        Path store = Path.of(copy, STORE);
+        String before = Files.readString(store);
 
-        learn("solution", "week1", "failure-latch", "--put");
-        learn("solution", "week1", "failure-latch", "--put");
+        learn("solution", "week1", "naive-write", "--put");
+        learn("solution", "week1", "naive-write", "--put");
 
-        assertThat(latch.resolveSibling("FailureLatch.java.mine")).hasContent(before);
-        assertThat(latch.resolveSibling("FailureLatch.java.mine2")).exists();
-        assertThat(Files.readString(latch)).contains("compareAndSet").doesNotContain("not done yet");
+        assertThat(store.resolveSibling("NaiveStore.java.mine")).hasContent(before);
+        assertThat(store.resolveSibling("NaiveStore.java.mine2")).exists();
+        assertThat(Files.readString(store)).contains("log.force();").doesNotContain("naive-write is not done yet");
     }
 
     @Test
-    void aDeeperExerciseBeginsWhenItIsAskedFor() throws IOException {
-        learn("start", "week2");
-        learn("start", "week2", "entry");
-        Path list = Path.of(copy, "week2-lsm/src/main/java/kvstore/memtable/SkipList.java");
-        assertThat(list).content().doesNotContain("is not done yet");
+    void optionalExerciseBeginsWhenItIsAskedFor() throws IOException {
+        learn("start", "week8");
 
-        assertThat(learn("start", "week2", "search")).isZero();
+        assertThat(learn("start", "week8", "members")).isZero();
 
-        assertThat(list).content().contains("exercise week2/search is not done yet");
-        assertThat(run.output())
-                .contains("has the stub again; your version is in SkipList.java.mine", "Next: search, ");
+        assertThat(run.output()).contains("has the stub again; your version is in ", "Next: members");
+    }
+
+    @Test
+    void finalProjectHasNoSignatures() {
+        assertThat(learn("start", "week9", "--signatures")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("leave out --signatures");
+        assertThat(Path.of(copy)).doesNotExist();
     }
 
     @Test
     void aSolutionIsNotPutWhereItsMarkersAreGone() throws IOException {
-        startDeeperTrack();
-        Path latch = Path.of(copy, LATCH);
-        List<String> lines = Files.readAllLines(latch).stream()
+        learn("start", "week1");
+        Path store = Path.of(copy, STORE);
+        List<String> lines = Files.readAllLines(store).stream()
                 .filter(line -> !line.contains("// exercise"))
                 .toList();
-        Files.write(latch, lines);
+        Files.write(store, lines);
 
-        assertThat(learn("solution", "week1", "failure-latch", "--put")).isEqualTo(4);
+        assertThat(learn("solution", "week1", "naive-write", "--put")).isEqualTo(4);
 
-        assertThat(run.errors()).contains("has 0 of the 2 markers", "so nothing was changed");
-        assertThat(Files.readAllLines(latch)).isEqualTo(lines);
+        assertThat(run.errors()).contains("has 0 of the 4 markers", "so nothing was changed");
+        assertThat(Files.readAllLines(store)).isEqualTo(lines);
     }
 
     @Test
@@ -328,7 +325,7 @@ class LearnCommandTest {
 
     @Test
     void signaturesCannotBeCombinedWithATask() {
-        assertThat(learn("start", "week1", "mark", "--signatures")).isEqualTo(2);
+        assertThat(learn("start", "week1", "naive-write", "--signatures")).isEqualTo(2);
 
         assertThat(run.errors()).contains("--signatures applies to a whole week");
     }
@@ -338,9 +335,8 @@ class LearnCommandTest {
     void aCopyWithOnlySignaturesNamesTheMethodThatATestNeeds() {
         assertThat(learn("start", "week5", "--signatures")).isZero();
         assertThat(run.output()).contains("methods of week5 are left to write", "Ring.java");
-        assertThat(learn("start", "week5", "ring")).isZero();
 
-        assertThat(learn("check", "week5", "ring")).isEqualTo(1);
+        assertThat(learn("check", "week5", "simple-ring")).isEqualTo(1);
 
         assertThat(run.output()).contains("Next: Ring.", "Ring.java:").doesNotContain("Note: ");
     }
@@ -348,22 +344,28 @@ class LearnCommandTest {
     @Test
     @LongTest
     void aMistakeThatOnlyTheFinalTestFindsIsReportedWithItsExercise() throws IOException {
-        startSolved("week6", "week6-replication", "store/standby");
-        String replication = "week6-replication/src/main/java/kvstore/replication/";
-        edit(replication + "Lineage.java", "newest().epoch() + 1", "1 + newest().epoch()");
-        edit(replication + "StandbyProgress.java", "operation) >= needed;", "operation) >= 2;");
+        startSolved("week6");
+        // Only the random failovers promote a replica with more than ten changes.
+        edit(
+                "week6-replication/src/main/java/kvstore/simple/replication/Standby.java",
+                "long epoch = state.epoch() + 1;",
+                "if (log.position() > 10) return 0; long epoch = state.epoch() + 1;");
 
         assertThat(learn("check", "week6")).isEqualTo(1);
 
         assertThat(run.output())
-                .contains("fix   confirmed", "done  promotion", "Final test failed: ", "The mistake is in confirmed")
-                .doesNotContain("All exercises of the production code");
+                .contains(
+                        "fix   simple-epochs",
+                        "done  simple-acks",
+                        "Final test failed: ",
+                        "The mistake is in simple-epochs")
+                .doesNotContain("All exercises of");
     }
 
     @Test
     @LongTest
     void aFailedTestIsBlamedOnTheExerciseWithTheMistake() throws IOException {
-        startSolved("week7", "week7-raft");
+        startSolved("week7");
         edit(
                 "week7-raft/src/main/java/kvstore/raft/RaftNode.java",
                 "state.vote = null;",
@@ -383,24 +385,9 @@ class LearnCommandTest {
         assertThat(run.errors()).contains("there is no working copy of ", copy);
     }
 
-    private void startDeeperTrack() {
-        learn("start", "week1");
-        assertThat(learn("start", "week1", "file-header")).isZero();
-    }
-
-    /** Creates a working copy that has the reference solutions of some modules, beginning with the week's own. */
-    private void startSolved(String week, String... modules) throws IOException {
+    private void startSolved(String week) {
         learn("start", week);
-        for (String module : modules) {
-            Path ours = WeekArguments.root().resolve(module);
-            try (Stream<Path> files = Files.walk(ours.resolve("src/main/java"))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Path own = Path.of(copy, modules[0]).resolve(ours.relativize(file));
-                    Files.createDirectories(own.getParent());
-                    Files.write(own, Files.readAllBytes(file));
-                }
-            }
-        }
+        assertThat(learn("solution", week, "--put")).isZero();
     }
 
     private void edit(String file, String from, String to) throws IOException {

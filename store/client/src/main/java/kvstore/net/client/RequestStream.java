@@ -154,7 +154,6 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
     public void onMessage(Replies replies) {
         heardNanos = System.nanoTime();
         detector.heard();
-        // exercise week4/replies
         call.request(1);
         for (Reply reply : replies.getRepliesList()) {
             Question question = unanswered.remove(reply.getId());
@@ -162,7 +161,6 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
                 question.reply().complete(withId(reply, question.request().getId()));
             }
         }
-        // exercise ends
     }
 
     @Override
@@ -188,7 +186,6 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
 
     /** Builds a message from the queued requests, giving each a unique ID: as many as fit, but at least one. */
     private Requests nextMessage() {
-        // exercise week4/replies
         Requests.Builder message = Requests.newBuilder();
         int bytes = 0;
         for (Question next = waiting.peek(); next != null; next = waiting.peek()) {
@@ -202,7 +199,6 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
             message.addRequests(next.request().toBuilder().setId(id));
         }
         return message.build();
-        // exercise ends
     }
 
     /** @param inDoubt whether the server may have executed the unanswered requests */

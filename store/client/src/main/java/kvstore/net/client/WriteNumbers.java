@@ -46,23 +46,17 @@ public final class WriteNumbers {
 
     /** Returns the sequence number for a new write: 1 for the first, then consecutive. */
     synchronized long next() {
-        // exercise week4/write-numbers
         unanswered.add(++last);
         return last;
-        // exercise ends
     }
 
     /** Marks a write as completed; the client will not retry it. */
     public synchronized void answered(long number) {
-        // exercise week4/write-numbers
         unanswered.remove(number);
-        // exercise ends
     }
 
     /** Returns the lowest unacknowledged sequence number. The server may discard the results of lower ones. */
     synchronized long waitingFrom() {
-        // exercise week4/write-numbers
         return unanswered.isEmpty() ? last + 1 : unanswered.first();
-        // exercise ends
     }
 }

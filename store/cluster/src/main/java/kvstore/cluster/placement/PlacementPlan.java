@@ -80,7 +80,6 @@ record PlacementPlan(
 
     /** Returns the next placement that repairs a shard's replica set; empty if no repair is possible or needed now. */
     Optional<List<List<String>>> repair() {
-        // exercise week9/repair-order
         return IntStream.range(0, groups.size())
                 .filter(group -> groups.get(group).led() && !isWhole(group))
                 .filter(group -> !groups.get(group).isSettled() || !isMoving())
@@ -89,7 +88,6 @@ record PlacementPlan(
                                 group -> groups.get(group).isSettled())
                         .thenComparingLong(this::soundCopies))
                 .map(group -> with(group, repaired(group)));
-        // exercise ends
     }
 
     private boolean isWhole(int group) {
@@ -117,7 +115,6 @@ record PlacementPlan(
 
     /** Returns the nodes that a shard should be assigned to; its current assignment if it needs no repair. */
     List<String> repaired(int number) {
-        // exercise week9/replicas
         Group group = groups.get(number);
         List<String> nodes = new ArrayList<>(group.wanted());
         nodes.removeIf(
@@ -137,14 +134,11 @@ record PlacementPlan(
             next = ReplicaPlacement.next(next, possible, copies).orElseThrow();
         }
         return next.get(number);
-        // exercise ends
     }
 
     /** Returns whether a replica move is in progress, so that the next one must wait. */
     boolean isMoving() {
-        // exercise week9/repair-order
         return groups.stream().anyMatch(group -> !group.isSettled() && !group.lost());
-        // exercise ends
     }
 
     /** Returns whether all shards that can make progress have their replicas. */

@@ -39,7 +39,6 @@ public record SlotMap(List<PlacedGroup> groups) {
     }
 
     public PlacedGroup groupOf(ByteString key) {
-        // exercise week9/slots
         int slot = Slots.of(key);
         for (PlacedGroup group : groups) {
             if (slot < group.getFirstSlot() + group.getSlots()) {
@@ -47,7 +46,6 @@ public record SlotMap(List<PlacedGroup> groups) {
             }
         }
         throw new IllegalStateException("a placement has all slots, but not this one: slot=" + slot);
-        // exercise ends
     }
 
     /** Returns the shards that may own keys of a range: one for a single key or a hash tag, and otherwise all. */

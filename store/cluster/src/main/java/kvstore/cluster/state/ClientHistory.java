@@ -106,7 +106,6 @@ final class ClientHistory {
      */
     @Nullable
     Outcome outcomeOf(long number) {
-        // exercise week9/retries
         if (number < waitingFrom) {
             return new Outcome(Outcome.Kind.OUTDATED, 0);
         }
@@ -117,7 +116,6 @@ final class ClientHistory {
             }
         }
         return null;
-        // exercise ends
     }
 
     /** @param outcome {@code DONE} or {@code REFUSED} */

@@ -229,9 +229,7 @@ public final class GroupStore implements Closeable {
 
     /** Returns the logical time at which a log entry is applied. */
     private static long clockAt(Progress before, LogEntry entry) {
-        // exercise week9/apply
         return Math.max(before.getClockMillis(), entry.getClockMillis());
-        // exercise ends
     }
 
     /**
@@ -248,7 +246,6 @@ public final class GroupStore implements Closeable {
                 .setPrepared(locks.pendingCount())
                 .setExpiryLagMillis(entries.clockMillis() - entries.expiryMillis())
                 .setForgottenClients(clients.isFirst() ? 0 : clients.forgotten());
-        // exercise week9/apply
         Progress after = progress.setTerm(term)
                 .setIndex(index)
                 .setRevision(entries.revision())
@@ -257,7 +254,6 @@ public final class GroupStore implements Closeable {
         batch.put(PROGRESS, after.toByteArray());
         store.write(batch);
         return after;
-        // exercise ends
     }
 
     /** Returns the cluster's settings, if this is its first group. Each change produces a new map instance. */

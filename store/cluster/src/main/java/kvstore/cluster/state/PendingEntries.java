@@ -156,24 +156,20 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
 
     @Override
     public @Nullable StoredEntry find(ByteString key) throws IOException {
-        // exercise week9/conditions
         StoredEntry entry = stored(key);
         return entry == null || entry.isExpired(expiryMillis) ? null : entry;
-        // exercise ends
     }
 
     private @Nullable StoredEntry stored(ByteString key) throws IOException {
         if (isCleared && !changed.containsKey(key)) {
             return null;
         }
-        // exercise week9/conditions
         Optional<StoredEntry> pending = changed.get(key);
         if (pending != null) {
             return pending.orElse(null);
         }
         byte[] stored = store.get(StoredEntry.key(key));
         return stored == null ? null : StoredEntry.of(stored).since(firstRevision);
-        // exercise ends
     }
 
     @Override

@@ -55,10 +55,8 @@ record SlotRange(int first, int count) {
         if (isAll()) {
             return true;
         }
-        // exercise week9/slots
         int slot = Slots.of(key);
         return slot >= first && slot < first + count;
-        // exercise ends
     }
 
     /** Returns whether a stored key is metadata or a user key in this range. */
@@ -86,7 +84,6 @@ record SlotRange(int first, int count) {
         if (ReadConditions.isCommit(write)) {
             return has(write.getConditions(0).getKey());
         }
-        // exercise week9/slots
         for (Condition condition : write.getConditionsList()) {
             if (!has(condition.getKey())) {
                 return false;
@@ -98,6 +95,5 @@ record SlotRange(int first, int count) {
             }
         }
         return true;
-        // exercise ends
     }
 }

@@ -63,7 +63,6 @@ final class WriteApplier {
         if (write.getClient() == 0) {
             return judge(write);
         }
-        // exercise week9/retries
         ClientHistory client = clients.seen(write, entries.clockMillis());
         if (client == null) {
             return Outcome.FORGOTTEN;
@@ -75,7 +74,6 @@ final class WriteApplier {
         Outcome outcome = judge(write);
         client.remember(write.getNumber(), outcome);
         return outcome;
-        // exercise ends
     }
 
     /** Returns why a write must not be applied, or {@code null} if its conditions hold. Changes nothing. */
@@ -108,18 +106,14 @@ final class WriteApplier {
         if (WriteEvaluator.isBlind(write)) {
             return Outcome.done(change(write));
         }
-        // exercise week9/conditions
         Refusal<StoredEntry> refusal = evaluator.check(write);
         return refusal == null ? Outcome.done(evaluator.apply(write)) : refused(refusal.position(), refusal.current());
-        // exercise ends
     }
 
     private Outcome refused(int position, @Nullable StoredEntry current) {
-        // exercise week9/conditions
         return current == null
                 ? Outcome.refused(position, 0, Found.getDefaultInstance())
                 : Outcome.refused(position, current.version(), current.found(entries.clockMillis()));
-        // exercise ends
     }
 
     /**

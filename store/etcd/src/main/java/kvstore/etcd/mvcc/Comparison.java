@@ -25,7 +25,6 @@ final class Comparison {
     }
 
     private boolean evaluate() throws IOException {
-        // exercise week12/compare
         keys.forEach(new KeySpan(compare.getKey(), compare.getRangeEnd()), MvccKeys.LATEST, (key, version) -> {
             anyKey = true;
             allMatch = matches(version);
@@ -34,7 +33,6 @@ final class Comparison {
         return anyKey
                 ? allMatch
                 : compare.getTarget() != Compare.CompareTarget.VALUE && matches(KeyVersion.getDefaultInstance());
-        // exercise ends
     }
 
     private boolean matches(KeyVersion version) throws IOException {

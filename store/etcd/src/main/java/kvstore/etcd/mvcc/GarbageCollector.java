@@ -83,7 +83,6 @@ final class GarbageCollector {
 
     /** Deletes the records that a change before the compaction revision has made unreachable. */
     private void collect(KeyChange change) throws IOException {
-        // exercise week12/collect
         if (MvccKeys.isLive(change.getPrevious())) {
             records.delete(StoredKeys.change(change.getPrevious()));
         }
@@ -93,6 +92,5 @@ final class GarbageCollector {
                 keys.deleteHead(change.getKey());
             }
         }
-        // exercise ends
     }
 }

@@ -198,7 +198,6 @@ public final class History {
     }
 
     private Event eventOf(KeyChange change) throws IOException {
-        // exercise week12/events
         KeyVersion current = change.getCurrent();
         Event.Builder event = Event.newBuilder()
                 .setType(MvccKeys.isLive(current) ? Event.EventType.PUT : Event.EventType.DELETE)
@@ -210,6 +209,5 @@ public final class History {
             }
         }
         return event.build();
-        // exercise ends
     }
 }

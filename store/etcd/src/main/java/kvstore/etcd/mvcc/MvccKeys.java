@@ -178,13 +178,11 @@ public final class MvccKeys {
      * @param newer any version of the key that is not older than the wanted one
      */
     KeyVersion versionAt(KeyVersion newer, long revision) throws IOException {
-        // exercise week12/version-at
         KeyVersion version = newer;
         while (version.getModRevision() > revision) {
             version = change(version).getPrevious();
         }
         return version;
-        // exercise ends
     }
 
     /** Visits the keys of a span that exist at a revision, in order. Reads no value unless a key has changed since. */
@@ -205,7 +203,7 @@ public final class MvccKeys {
     }
 
     private boolean visit(ByteString key, KeyVersion head, long revision, KeyVisitor visitor) throws IOException {
-        // Writes need no past version, so the exercise "put" can be solved before "version-at".
+        // Writes need no past version.
         KeyVersion version =
                 revision == LATEST ? head : versionAt(VersionIndex.seek(this, key, head, revision), revision);
         return !isLive(version) || visitor.visit(key, version);

@@ -50,11 +50,9 @@ final class RevisionWriter {
      */
     void put(ByteString key, ByteString value, long lease, KeyVersion previous) throws IOException {
         KeyVersion.Builder next = nextChange().setLease(lease).setValueBytes(value.size());
-        // exercise week12/put
         next.setCreateRevision(MvccKeys.isLive(previous) ? previous.getCreateRevision() : revision);
         next.setVersion(previous.getVersion() + 1);
         append(key, value, next.build(), previous);
-        // exercise ends
     }
 
     /** Writes a tombstone for a key, given its live head. */

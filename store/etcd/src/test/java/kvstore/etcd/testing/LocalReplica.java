@@ -1,7 +1,5 @@
 package kvstore.etcd.testing;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.Status;
@@ -27,7 +25,6 @@ import kvstore.cluster.v1.LogEntry;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.mvcc.EtcdExtension;
 import kvstore.etcd.mvcc.History;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.mvcc.MvccKeys;
@@ -58,8 +55,6 @@ public final class LocalReplica implements Replica, Closeable {
 
     public LocalReplica(int format) {
         try {
-            // Names the class, so that a check of the exercises compiles it although it is only loaded as a service.
-            assertThat(Extension.load()).isInstanceOf(EtcdExtension.class);
             store = open();
             write(Settings.raiseFormat(format));
         } catch (IOException e) {

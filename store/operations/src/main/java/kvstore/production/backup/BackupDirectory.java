@@ -157,7 +157,6 @@ public final class BackupDirectory extends BackupTarget {
     public int keep(int count, UUID cluster) throws IOException {
         try (Closeable ignored = lock()) {
             Catalog.Obsolete obsolete = Catalog.of(this).obsolete(count, cluster, disk.list(path.resolve(FILES)));
-            // exercise week10/prune
             for (String name : obsolete.manifests()) {
                 disk.delete(path.resolve(name));
             }
@@ -166,7 +165,6 @@ public final class BackupDirectory extends BackupTarget {
                 disk.delete(file(file));
             }
             return obsolete.manifests().size();
-            // exercise ends
         }
     }
 

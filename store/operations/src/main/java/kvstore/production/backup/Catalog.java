@@ -165,7 +165,6 @@ final class Catalog {
      *     that it references are unknown
      */
     Obsolete obsolete(int keep, UUID cluster, Collection<String> storedFiles) throws IOException {
-        // exercise week10/prune
         List<String> own = readable.entrySet().stream()
                 .filter(entry -> BackupTarget.isGenerated(entry.getKey())
                         && entry.getValue().cluster().equals(cluster))
@@ -185,6 +184,5 @@ final class Catalog {
             throw unreadable.values().iterator().next();
         }
         return new Obsolete(manifests, files);
-        // exercise ends
     }
 }

@@ -131,9 +131,7 @@ public record Rights(
 
     /** Returns whether the user may scan a range, which depends on its bounds and not on the keys that exist. */
     public boolean mayRead(KeyRange range) {
-        // exercise week10/range-rights
         return isAdmin || readable().stream().anyMatch(prefix -> covers(prefix, range));
-        // exercise ends
     }
 
     /** Returns whether the user may change every key in a range. */
@@ -157,13 +155,11 @@ public record Rights(
     }
 
     private static boolean covers(ByteString prefix, KeyRange range) {
-        // exercise week10/range-rights
         byte[] from = Objects.requireNonNullElse(range.from(), new byte[0]);
         byte[] to = range.to();
         byte[] end = KeyRange.prefix(prefix.toByteArray()).to();
         return Arrays.compareUnsigned(from, prefix.toByteArray()) >= 0
                 && (end == null || (to != null && Arrays.compareUnsigned(to, end) <= 0));
-        // exercise ends
     }
 
     private List<ByteString> readable() {

@@ -36,7 +36,6 @@ final class ClientMemory {
      * @param now the new usage, which {@link Holder#heldBytes} must also return from now on
      */
     void changed(Holder holder, long before, long now) {
-        // exercise week4/client-memory
         if (now == 0) {
             holders.remove(holder);
         } else {
@@ -45,7 +44,6 @@ final class ClientMemory {
         if (totalBytes.addAndGet(now - before) > maxBytes && now > before) {
             holders.stream().max(Comparator.comparingLong(Holder::heldBytes)).ifPresent(this::disconnect);
         }
-        // exercise ends
     }
 
     private void disconnect(Holder holder) {

@@ -188,7 +188,6 @@ public final class CommandReader {
      * arrived, leaves the line in the buffer and returns {@link #INCOMPLETE}.
      */
     private static long readNumber(ByteBuffer in, String tooLong, String wrong) {
-        // exercise week4/command
         int end = indexOf('\r', in);
         if (end < 0 || end + 1 == in.limit()) {
             checkLineLength(in, tooLong);
@@ -197,14 +196,12 @@ public final class CommandReader {
         long number = number(in, in.position() + 1, end, wrong);
         in.position(end + LINE_END_BYTES);
         return number;
-        // exercise ends
     }
 
     /**
      * Consumes the available bytes of a word. Returns true once the whole word and its line terminator have been read.
      */
     private boolean readWord(ByteBuffer in) {
-        // exercise week4/command
         int now = Math.min(in.remaining(), wordLength - wordArrived);
         makeRoom(wordArrived + now);
         in.get(word, wordArrived, now);
@@ -215,7 +212,6 @@ public final class CommandReader {
         in.position(in.position() + LINE_END_BYTES);
         endWord();
         return true;
-        // exercise ends
     }
 
     /** Grows the word's array to hold at least this many bytes. */

@@ -144,7 +144,6 @@ final class ExchangeCall implements StreamObserver<Requests> {
 
     /** Dispatches requests from the current message, up to the in-flight limit. */
     private void passOn() {
-        // exercise week4/stop-reading
         while (passedOn < arrived.size() && unanswered < limit.most()) {
             int count = Math.min(arrived.size() - passedOn, limit.most() - unanswered);
             List<Request> next = arrived.subList(passedOn, passedOn + count);
@@ -152,18 +151,15 @@ final class ExchangeCall implements StreamObserver<Requests> {
             unanswered += count;
             ask(next);
         }
-        // exercise ends
     }
 
     /** Requests the next message, if the current one is fully dispatched and the in-flight limit allows more. */
     private void askForMessage() {
-        // exercise week4/stop-reading
         boolean hasRoom = passedOn == arrived.size() && unanswered < limit.most();
         if (hasRoom && !messageIsAskedFor && !clientIsDone && !ended) {
             messageIsAskedFor = true;
             client.request(1);
         }
-        // exercise ends
     }
 
     private void ask(List<Request> requests) {

@@ -111,7 +111,6 @@ public final class GroupedWrites {
 
     /** Dequeues the next group in arrival order: up to the size limit, but at least one write. */
     private List<Waiting> nextGroup() {
-        // exercise week4/shared-fsync
         List<Waiting> group = new ArrayList<>();
         int bytes = 0;
         for (Waiting next = queue.peek(); next != null; next = queue.peek()) {
@@ -122,7 +121,6 @@ public final class GroupedWrites {
             group.add(queue.remove());
         }
         return group;
-        // exercise ends
     }
 
     private void write(List<Waiting> waiting) {
@@ -147,7 +145,6 @@ public final class GroupedWrites {
      * others.
      */
     private List<Reply> replies(List<Waiting> waiting, WriteGroup group) {
-        // exercise week4/shared-fsync
         List<Reply> replies = new ArrayList<>(waiting.size());
         waiting.forEach(write -> replies.add(add(write.request(), group)));
         try {
@@ -157,7 +154,6 @@ public final class GroupedWrites {
             replies.replaceAll(reply -> reply.hasFailure() ? reply : Failures.reply(reply.getId(), failure));
         }
         return replies;
-        // exercise ends
     }
 
     /** Adds a write to the group, and returns the reply to send if the group commits. */
