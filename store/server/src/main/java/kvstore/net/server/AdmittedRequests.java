@@ -20,7 +20,8 @@ import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
 
 /**
- * Passes the requests of one gRPC call to the service, in order, as the memory budget admits them.
+ * Passes the requests of one gRPC call to the service, in order, as the memory budget admits them. Flushes and
+ * compactions bypass the queue, so they can overtake earlier writes.
  *
  * <p>A write waits for the memory of its copies. The size of a reply is unknown until its request has run, so a value that
  * does not fit becomes a {@link DroppedReply}, which waits for that size. Each reply that is delivered has been charged to
