@@ -147,6 +147,13 @@ public final class DataDirectory implements Closeable {
         upgradeTo(mayHaveExpiringEntries() ? StoreFile.WITH_BOTH : StoreFile.WITH_RANGE_TOMBSTONES);
     }
 
+    /** Upgrades a store of the course to {@link StoreFile#COURSE_LAYOUT}, if necessary. Older programs then refuse it. */
+    public synchronized void allowCourseLayout() throws IOException {
+        if (format != StoreFile.COURSE_LAYOUT) {
+            upgradeTo(StoreFile.COURSE_LAYOUT);
+        }
+    }
+
     private void upgradeTo(int newFormat) throws IOException {
         String engine = engineOf(path, disk).orElseThrow(() -> missing(file(FileNames.STORE)));
         claim(path, new StoreFile(engine, newFormat), disk);

@@ -133,8 +133,11 @@ final class Ownership {
 
     /** Replaces {@code STORE} and records its new identity. Concurrent checks wait until both are done. */
     private synchronized void replaceStore(Path from, Path to) throws IOException {
-        disk.rename(from, to);
-        last = look();
+        try {
+            disk.rename(from, to);
+        } finally {
+            last = look(); // a rename that reports an error may have taken effect
+        }
     }
 
     /** Stops tracking a file and deletes it. */

@@ -28,8 +28,11 @@ public record StoreFile(String engine, int format) {
     /** The format that allows range tombstones but no TTLs, so that such a store does not pay for TTL support. */
     static final int WITH_RANGE_TOMBSTONES = 3;
 
-    /** The newest format, which allows both TTLs and range tombstones. */
+    /** The format that allows both TTLs and range tombstones. */
     static final int WITH_BOTH = 4;
+
+    /** The newest format, only of the course's engines: it allows sealed logs, and tables of uncompressed blocks. */
+    static final int COURSE_LAYOUT = 5;
 
     private static final int MAX_BYTES = 256;
     private static final Pattern LINE =
@@ -44,7 +47,7 @@ public record StoreFile(String engine, int format) {
     }
 
     static boolean allowsRanges(int format) {
-        return format >= WITH_RANGE_TOMBSTONES;
+        return format == WITH_RANGE_TOMBSTONES || format == WITH_BOTH;
     }
 
     byte[] encode() {
@@ -58,8 +61,8 @@ public record StoreFile(String engine, int format) {
                 LINE,
                 "the engine's name, a format version and a checksum");
         int version = Integer.parseInt(line.group(2));
-        if (version > WITH_BOTH) {
-            throw new UnsupportedFormatException(file, "directory format", version, WITH_BOTH);
+        if (version > COURSE_LAYOUT) {
+            throw new UnsupportedFormatException(file, "directory format", version, COURSE_LAYOUT);
         }
         return new StoreFile(line.group(1), version);
     }

@@ -67,13 +67,13 @@ class StoreFileTest {
 
     @Test
     void newerFormatIsNotReportedAsCorruption() {
-        String line = "kvstore lsm format 5\n";
+        String line = "kvstore lsm format 6\n";
         byte[] bytes = line.getBytes(US_ASCII);
         String text = line + "crc32c " + Crc32c.toString(new Crc32c().of(bytes, 0, bytes.length)) + "\n";
 
         assertThatThrownBy(() -> read(text.getBytes(US_ASCII)))
                 .isInstanceOf(UnsupportedFormatException.class)
-                .hasMessageContaining("version 5");
+                .hasMessageContaining("version 6");
     }
 
     private static StoreFile read(byte[] bytes) throws IOException {

@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 import kvstore.StorageEngine;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
+import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.simple.lsm.SimpleLsmEngine;
+import kvstore.simple.map.SimpleMapEngine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +42,19 @@ class HistoryIT {
             assertThat(run.compactions()).as("compactions beside the calls").isPositive();
         }
         System.out.println("P11 %s; one order for each, seed %d".formatted(run.summary(), Setting.seed()));
+    }
+
+    static Stream<StorageEngine> enginesOfTheWeeks() {
+        return Stream.of(new SimpleMapEngine(), new SimpleLsmEngine(), new SimpleLeveledEngine());
+    }
+
+    @ParameterizedTest
+    @MethodSource("enginesOfTheWeeks")
+    @DisplayName("P11: the engines of the weeks are linearizable beside their flushes and compactions")
+    void enginesOfTheWeeksAreLinearizable(StorageEngine engine) throws Exception {
+        assertThat(new HistoryRun(engine, Setting.seed(), UnaryOperator.identity()).run(4 * HISTORIES))
+                .as("P11, seed %d", Setting.seed())
+                .isEmpty();
     }
 
     static Stream<Arguments> enginesAndRaces() {

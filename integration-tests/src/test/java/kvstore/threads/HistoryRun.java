@@ -19,6 +19,7 @@ import kvstore.lab.Entries;
 import kvstore.linearizable.History;
 import kvstore.linearizable.Linearizability;
 import kvstore.linearizable.Recorder;
+import kvstore.simple.adapter.SimpleEngine;
 
 /**
  * Runs consecutive short histories of eight threads on one store, each starting from the state that the previous one
@@ -106,11 +107,12 @@ final class HistoryRun {
         }
         Recorder first = recorders.get(THREADS);
         first.saw("scan", Recorder.seen(RandomCalls.KEYS, Entries.of(store)), first.now(), first.now());
+        RandomCalls.CheckpointReader checkpoints =
+                engine instanceof SimpleEngine ? null : directory -> contents(directory, options);
         crew.run(thread -> {
             Random random = new Random(seed + histories * THREADS + thread);
             String name = histories + "." + thread;
-            RandomCalls randomCalls = new RandomCalls(
-                    seen, recorders.get(thread), random, name, directory -> contents(directory, options));
+            RandomCalls randomCalls = new RandomCalls(seen, recorders.get(thread), random, name, checkpoints);
             return () -> {
                 for (int i = 0; i < CALLS; i++) {
                     randomCalls.next();

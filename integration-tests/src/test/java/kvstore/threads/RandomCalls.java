@@ -31,7 +31,7 @@ final class RandomCalls {
     private final Recorder recorder;
     private final Random random;
     private final String name;
-    private final CheckpointReader checkpoints;
+    private final @Nullable CheckpointReader checkpoints;
     private int calls;
 
     /** Opens a checkpoint and returns its contents. */
@@ -40,8 +40,16 @@ final class RandomCalls {
         Map<String, String> contents(Path checkpoint) throws IOException;
     }
 
-    /** @param name must be unique, because it prefixes the values */
-    RandomCalls(KeyValueStore store, Recorder recorder, Random random, String name, CheckpointReader checkpoints) {
+    /**
+     * @param name must be unique, because it prefixes the values
+     * @param checkpoints {@code null} if the engine takes none
+     */
+    RandomCalls(
+            KeyValueStore store,
+            Recorder recorder,
+            Random random,
+            String name,
+            @Nullable CheckpointReader checkpoints) {
         this.store = store;
         this.recorder = recorder;
         this.random = random;
@@ -69,7 +77,7 @@ final class RandomCalls {
             store.flush();
         } else if (choice < 97) {
             Engines.compact(store);
-        } else if (choice < 99) {
+        } else if (choice < 99 || checkpoints == null) {
             store.sync();
         } else {
             checkpoint();

@@ -37,6 +37,8 @@ final class ObservedStore extends TransparentStore {
         this.disk = disk;
         this.events = events;
         this.recovery = disk.counts();
+        disk.onBackgroundChange((file, change) ->
+                events.accept("background: " + ObservedFiles.verb(change) + " " + files.nameOf(file)));
     }
 
     KeyValueStore unobserved() {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
@@ -22,6 +22,7 @@ import kvstore.explain.Action;
 import kvstore.explain.Figure;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.own.lsm.OwnLsmEngine;
+import kvstore.waiting.Eventually;
 import kvstore.watch.StorePicture.TablePart;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class ObservedEngineTest {
     private static final int TABLES = 12;
     private static final int KEYS = 20;
 
-    private final List<String> events = new ArrayList<>();
+    private final List<String> events = new CopyOnWriteArrayList<>();
 
     @Test
     void getNamesTheTableThatItRead() throws IOException {
@@ -55,8 +56,10 @@ class ObservedEngineTest {
     }
 
     @Test
-    void getSearchesFewerTablesInWeek3() throws IOException {
+    void getSearchesFewerTablesInWeek3() throws Exception {
         try (KeyValueStore store = filled(Engines.named("week3"))) {
+            Eventually.isTrue(() -> store.stats().value("background_work").orElseThrow() == 0);
+
             assertThat(String.join("\n", StepTable.of(ExplainedOperation.get(store, key(0, 3)))))
                     .containsPattern("a get searches at most [1-6]\n");
         }
@@ -118,9 +121,25 @@ class ObservedEngineTest {
             store.compact(KeyRange.all());
 
             assertThat(events).hasSize(2);
-            assertThat(events.get(0)).startsWith("flush: created sstable_0.db; replaced wal.log, MANIFEST; read ");
+            assertThat(events.get(0))
+                    .startsWith(
+                            "flush: created sstable_0.db; created and deleted wal_2.log; replaced wal.log, STORE, MANIFEST; read ");
             assertThat(events.get(1))
                     .startsWith("compaction: created sstable_1.db; replaced MANIFEST; deleted sstable_0.db; read ");
+        }
+    }
+
+    @Test
+    void backgroundFlushReportsItsFiles() throws Exception {
+        StoreOptions options =
+                StoreOptions.defaults().withDisk(new SimulatedDisk()).withMemtableBytes(4096);
+        try (KeyValueStore store =
+                Engines.observed(Engines.named("week2"), events::add).open(Path.of("/store"), options)) {
+            store.put(key(0, 0), new byte[5000]);
+            store.put(key(1, 0), new byte[10]);
+            Eventually.isTrue(() -> store.stats().value("background_work").orElseThrow() == 0);
+
+            assertThat(events).contains("background: created sstable_0.db", "background: deleted wal_2.log");
         }
     }
 

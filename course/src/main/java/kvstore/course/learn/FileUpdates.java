@@ -84,11 +84,11 @@ final class FileUpdates {
                 update(name);
             } else if (oldName != null) {
                 write(name, merged(oldName, name));
-            } else if (introducesFinishedWeek(name) || underliesWrittenExercise(name)) {
+            } else if (introducesFinishedWeek(name) || isNeededByWrittenEngine(name)) {
                 write(name, newer(name));
                 note(
                         name,
-                        "is new. It has our solutions, because you have written later exercises. To write one: kv learn start "
+                        "is new. It has our solutions, so that your own solutions keep working. To write one: kv learn start "
                                 + week + " TASK");
             } else {
                 write(name, moved.insert(initial(name, newer(name)), "", newer(name)));
@@ -126,20 +126,25 @@ final class FileUpdates {
     }
 
     /**
-     * Returns whether a new file belongs to an engine, and has an exercise that precedes a written one. As a stub, it would
-     * make that one fail.
+     * Returns whether a new file belongs to an engine, and would make the student's solutions fail as a stub: its exercise
+     * precedes a written one, or the student has finished the engine.
      */
-    private boolean underliesWrittenExercise(String name) throws IOException {
+    private boolean isNeededByWrittenEngine(String name) throws IOException {
         if (!week.hasEngine()
                 || !Track.MAIN.isInEngine(name)
                 || !bases.addedLater(given).containsKey(name)) {
             return false;
         }
         List<String> unwritten = copy.state(exercises).unwritten(Track.MAIN);
-        return exercises.required(Track.MAIN).stream()
-                .dropWhile(task -> !exercises.files(task).contains(name))
-                .filter(task -> !task.startsWithProgram())
-                .anyMatch(task -> !unwritten.contains(task.name()));
+        List<String> missing = exercises.required(Track.MAIN).stream()
+                .filter(task -> exercises.files(task).stream().noneMatch(files::exists))
+                .map(Task::name)
+                .toList();
+        return (hasExercises(name) && missing.containsAll(unwritten))
+                || exercises.required(Track.MAIN).stream()
+                        .dropWhile(task -> !exercises.files(task).contains(name))
+                        .filter(task -> !task.startsWithProgram())
+                        .anyMatch(task -> !unwritten.contains(task.name()));
     }
 
     private void collectMovedSolutions(List<String> outdated) throws IOException {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.docs.WorkedExample;
 import kvstore.io.sim.SimulatedDisk;
@@ -32,7 +33,7 @@ class LeveledExamplesTest {
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final DataDirectory directory = directory(disk);
-    private final LeveledTables tables = new LeveledTables(directory, TABLE_BYTES);
+    private final LeveledTables tables = newTables();
 
     @Test
     void keysHaveTheShownProbes() throws Exception {
@@ -65,7 +66,8 @@ class LeveledExamplesTest {
         List<KeyValue> entries = new ArrayList<>();
         new TreeMap<>(Map.of("ant", 2000, "bee", 1500, "cat", 1000, "dog", 5000, "eel", 10, "fox", 10))
                 .forEach((key, size) -> entries.add(new KeyValue(bytes(key), new byte[size - key.length()])));
-        CompressedTable table = CompressedTable.create(directory, 0, EntryIterator.of(entries));
+        CompressedTableWriter.publish(directory, 0, EntryIterator.of(entries), true);
+        CompressedTable table = CompressedTable.open(directory, 0, new BlockCache(0));
 
         Map<Object, Integer> sums = new HashMap<>();
         for (KeyValue entry : entries) {
@@ -107,7 +109,7 @@ class LeveledExamplesTest {
         tables.close();
         assertFiles(example, "a crash before the next commit");
 
-        new LeveledTables(directory, TABLE_BYTES).recover();
+        newTables().recover();
         assertFiles(example, "recover");
     }
 
@@ -151,6 +153,51 @@ class LeveledExamplesTest {
                 example.hasRow(entry, entry.size(), sum, output.number());
             }
         }
+    }
+
+    @Test
+    void tieredPolicyMakesTheShownMerges() throws Exception {
+        WorkedExample example = WorkedExample.of("simple-tiered");
+        Random random = new Random(1);
+        try (LeveledTables tiered = new LeveledTables(directory, 1 << 20, StoreOptions.defaults(), Runnable::run)) {
+            for (int flush = 1; flush <= 8; flush++) {
+                byte[] value = new byte[10_000];
+                random.nextBytes(value);
+                tiered.addToLevel0(EntryIterator.of(List.of(new KeyValue(bytes("key" + flush), value))));
+                CompactionPlan plan = requireNonNull(TieredCompaction.pick(tiered.version(), 1));
+                String inputs = sizes(plan.inputs());
+                tiered.compact(plan);
+
+                example.hasRow(
+                        flush,
+                        inputs,
+                        plan.outputLevel(),
+                        sizes(tiered.version().tables()));
+            }
+        }
+    }
+
+    private static String sizes(List<Table> runs) {
+        return runs.stream().map(run -> run.file().entryCount()).toList().toString();
+    }
+
+    @Test
+    void cacheHasTheShownQueue() throws Exception {
+        WorkedExample example = WorkedExample.of("simple-cache");
+        Block block = new Block(Block.encode(entries("a=1")));
+        BlockCache cache = new BlockCache(3 * block.heapBytes());
+        Map<Character, BlockCache.Slot> slots = new HashMap<>();
+        for (char name : "abcadba".toCharArray()) {
+            BlockCache.Slot slot = slots.computeIfAbsent(name, _ -> new BlockCache.Slot());
+            example.hasRow(name, cache.get(slot) == null ? "miss" : "hit");
+            cache.put(slot, block);
+        }
+
+        assertThat(cache.get(slots.get('c'))).isNull();
+    }
+
+    private LeveledTables newTables() {
+        return new LeveledTables(directory, TABLE_BYTES, StoreOptions.defaults(), Runnable::run);
     }
 
     private CompactionPlan planAfterThreeFlushes() throws IOException {

@@ -14,13 +14,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import kvstore.Durability;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
 import kvstore.docs.WorkedExample;
 import kvstore.io.AppendFile;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
+import kvstore.simple.adapter.ManagedStore;
 import kvstore.simple.log.LogReplay;
 import kvstore.simple.log.WriteAheadLog;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,31 @@ class LsmExamplesTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final DataDirectory directory = directory(disk);
     private TableStack stack = new TableStack(directory);
+
+    @Test
+    void frozenMemtableLeavesTheShownFiles() throws Exception {
+        WorkedExample example = WorkedExample.of("simple-freeze");
+        SimulatedDisk running = new SimulatedDisk();
+        List<Runnable> flushes = new ArrayList<>();
+        SimpleLsmFactory factory = new SimpleLsmFactory(flushes::add);
+        try (ManagedStore store = ManagedStore.open(factory, DATA, running, 200, Durability.SYNC)) {
+            for (KeyValue entry : entries("a=1, b=2, a=3")) {
+                store.write(List.of(entry));
+            }
+            example.hasRow("[a=1, b=2]", dataFiles(running));
+            SimulatedDisk killed = running.history().killedAfter(running.operationCount());
+            flushes.forEach(Runnable::run);
+            example.hasRow("[a=3]", "none", dataFiles(running));
+            try (ManagedStore recovered = ManagedStore.open(factory, DATA, killed, 200, Durability.SYNC)) {
+                example.hasRow(recovered.scan(Bytes.EMPTY).toList(), "none", dataFiles(killed));
+            }
+        }
+    }
+
+    private static String dataFiles(SimulatedDisk disk) throws IOException {
+        return String.join(
+                ", ", disk.list(DATA).stream().filter(FileNames::isData).toList());
+    }
 
     @Test
     void fileGrowsByTheShownChunks() throws Exception {

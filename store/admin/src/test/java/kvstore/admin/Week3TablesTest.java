@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import kvstore.cli.Run;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The two table formats of the engine {@code week3}. Never regenerate the archive or the example. */
 class Week3TablesTest {
@@ -46,6 +48,40 @@ class Week3TablesTest {
         run.input("COMPACT\n").kv();
         assertThat(tableKinds()).containsOnly("compressed table of week3");
         assertContents(expected);
+    }
+
+    @Test
+    void compressedStoreKeepsItsKeysAndItsFormatUntilTheFirstFlush() throws IOException {
+        ReleasedDataTest.unpack("released-d253c4ba-week3.zip", directory);
+        List<String> expected = new ArrayList<>(Files.readAllLines(directory.resolve("simple.entries")));
+        expected.add("zebra\tnew");
+
+        run.input("PUT zebra new\n").kv();
+        assertContents(expected);
+        assertThat(store.resolve("STORE")).content().contains("format 1");
+
+        run.input("FLUSH\n").kv();
+        assertContents(expected);
+        assertThat(store.resolve("STORE")).content().contains("format 5");
+        run.input("COMPACT\n").kv();
+        assertContents(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "week3, FLUSH, not compressed",
+        "week3, COMPACT, uncompressed",
+        "week3:compaction=none:background=off, FLUSH, uncompressed",
+        "week3:compression=none:filter=0:cache=0, COMPACT, not compressed"
+    })
+    void settingsDecideWhichTablesAreCompressed(String engine, String command, String block) throws IOException {
+        assertThat(run.input("PUT ant 1\n" + command + "\n").kv("-e", engine))
+                .as(run::errors)
+                .isZero();
+
+        assertThat(tableKinds()).hasSize(1);
+        assertThat(run.output()).contains(" " + block + ", at offset 0", "ant = 1");
+        assertContents(List.of("ant\t1"));
     }
 
     @Test

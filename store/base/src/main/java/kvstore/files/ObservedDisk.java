@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import kvstore.directory.FileNames;
 import kvstore.files.DiskActivity.Change;
@@ -39,8 +40,15 @@ public final class ObservedDisk extends ForwardingDisk {
     /** Shared by the engine's changes of the directory, and exclusive during a copy. */
     private final ReadWriteLock names = new ReentrantReadWriteLock();
 
+    private volatile BiConsumer<Path, Change> background = (_, _) -> {};
+
     public ObservedDisk(Disk disk) {
         super(disk);
+    }
+
+    /** Reports each file that is renamed into place or deleted outside a {@link #record}ing, on the thread that did it. */
+    public void onBackgroundChange(BiConsumer<Path, Change> listener) {
+        background = listener;
     }
 
     /** An operation that may use the disk. */
@@ -118,6 +126,8 @@ public final class ObservedDisk extends ForwardingDisk {
             (change == Change.CREATED ? filesCreated : filesDeleted).increment();
             if (recording.isBound()) {
                 recording.get().changed(file, change);
+            } else if (change == Change.DELETED) {
+                background.accept(file, change);
             }
             return result;
         } finally {
@@ -136,6 +146,8 @@ public final class ObservedDisk extends ForwardingDisk {
             openFiles.stream().filter(file -> file.path.equals(from)).forEach(file -> file.path = to);
             if (recording.isBound()) {
                 recording.get().renamed(from, to, replaces ? Change.REPLACED : Change.CREATED);
+            } else {
+                background.accept(to, replaces ? Change.REPLACED : Change.CREATED);
             }
         } finally {
             shared.unlock();

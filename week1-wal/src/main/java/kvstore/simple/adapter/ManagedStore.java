@@ -31,7 +31,7 @@ public final class ManagedStore implements Closeable {
     private final boolean syncEachWrite;
     private @Nullable Throwable firstFailure;
     private boolean hasUnsyncedWrites;
-    private boolean closed;
+    private volatile boolean closed;
 
     /** Opens the store in a directory, and creates both if necessary. */
     public static ManagedStore open(StoreFactory factory, Path path, Disk disk, long memtableBytes, Durability mode)
@@ -45,9 +45,14 @@ public final class ManagedStore implements Closeable {
             throws IOException {
         this.directory = directory;
         this.log = new WriteAheadLog(directory);
-        this.store = factory.newStore(directory, log, memtableBytes);
+        try {
+            this.store = factory.newStore(directory, log, memtableBytes);
+        } catch (IOException | RuntimeException | Error e) {
+            Closing.after(e, directory);
+            throw e;
+        }
         this.hasOwnLog = factory.hasOwnLog();
-        // There is always a log and never a background thread, so INTERVAL and NONE get the next stronger mode.
+        // There is always a log, and no thread fsyncs it periodically, so INTERVAL and NONE get the next stronger mode.
         this.syncEachWrite = mode == Durability.SYNC || mode == Durability.INTERVAL;
         try {
             if (!hasOwnLog) {
@@ -65,7 +70,7 @@ public final class ManagedStore implements Closeable {
     static void create(StoreFactory factory, DataDirectory directory) throws IOException {
         for (String file : directory.list()) {
             boolean hasData = file.equals(FileNames.LOG)
-                    ? countOperations(directory) > 0
+                    ? countOperations(directory, file) > 0
                     : FileNames.isData(file) && !file.equals(FileNames.MANIFEST);
             if (hasData) {
                 throw DataDirectory.missing(directory.file(FileNames.STORE));
@@ -79,9 +84,9 @@ public final class ManagedStore implements Closeable {
         }
     }
 
-    static long countOperations(DataDirectory directory) throws IOException {
+    static long countOperations(DataDirectory directory, String log) throws IOException {
         long[] count = {0};
-        LogReplay.replay(directory.disk(), directory.file(FileNames.LOG), entry -> count[0]++);
+        LogReplay.replay(directory.disk(), directory.file(log), entry -> count[0]++);
         return count[0];
     }
 
@@ -147,6 +152,16 @@ public final class ManagedStore implements Closeable {
     public StorePicture picture() {
         checkOpen();
         return store.describe();
+    }
+
+    /** Returns the store if its reads are thread-safe. */
+    @Nullable
+    ConcurrentStore concurrent() {
+        return store instanceof ConcurrentStore concurrent ? concurrent : null;
+    }
+
+    boolean syncsEachWrite() {
+        return syncEachWrite;
     }
 
     boolean hasFailed() {

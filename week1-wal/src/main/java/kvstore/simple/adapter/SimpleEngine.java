@@ -31,8 +31,13 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
     }
 
     @Override
-    public SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes) {
+    public SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes) throws IOException {
         return factory.newStore(directory, log, memtableBytes);
+    }
+
+    @Override
+    public StoreFactory with(StoreOptions options) {
+        return factory.with(options);
     }
 
     @Override
@@ -69,7 +74,8 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
     public KeyValueStore open(Path path, StoreOptions options) throws IOException {
         DataDirectory directory =
                 GuardedDirectory.open(path, name(), options.disk(), empty -> ManagedStore.create(this, empty));
-        return new StoreAdapter(new ManagedStore(this, directory, options.memtableBytes(), options.durability()));
+        return new StoreAdapter(
+                new ManagedStore(with(options), directory, options.memtableBytes(), options.durability()));
     }
 
     @Override
@@ -81,7 +87,13 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
     public VerifyReport verify(Path path, StoreOptions options) throws IOException {
         try (DataDirectory directory = ExistingDirectory.open(path, name(), options.disk())) {
             List<FileReport> files = new ArrayList<>(verifyTables(directory));
-            files.add(verifyFile(directory, FileNames.LOG, "log", () -> ManagedStore.countOperations(directory)));
+            List<String> logs = new ArrayList<>();
+            FileNames.numbers(directory.list(), FileNames::sealedLogNumber)
+                    .forEach(number -> logs.add(FileNames.sealedLog(number)));
+            logs.add(FileNames.LOG);
+            for (String log : logs) {
+                files.add(verifyFile(directory, log, "log", () -> ManagedStore.countOperations(directory, log)));
+            }
             return new VerifyReport(files);
         }
     }

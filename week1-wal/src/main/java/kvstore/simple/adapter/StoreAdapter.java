@@ -1,21 +1,12 @@
 package kvstore.simple.adapter;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import kvstore.Cursor;
-import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
@@ -28,8 +19,6 @@ import kvstore.codec.ExpiringValue;
 import kvstore.codec.OperationCursor;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.simple.BatchWriter;
-import kvstore.simple.Bytes;
-import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
 import kvstore.simple.log.GroupCommit;
 import kvstore.watch.StorePicture;
@@ -37,7 +26,10 @@ import kvstore.watch.StorePicture.MemtablePart;
 import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts a {@link ManagedStore} to {@link KeyValueStore}. It holds the one lock, and validates and copies arguments. */
+/**
+ * Adapts a {@link ManagedStore} to {@link KeyValueStore}, and validates and copies arguments. Every change holds this
+ * object's lock. So does every read, unless the store is a {@link ConcurrentStore}.
+ */
 final class StoreAdapter implements KeyValueStore {
     /** Larger batches are written alone, so that a group stays far below the size limit of a log record. */
     private static final int MAX_GROUPED_BYTES = 16 << 10;
@@ -45,14 +37,13 @@ final class StoreAdapter implements KeyValueStore {
     private final ManagedStore store;
     private final BatchWriter groupCommit = GroupCommit.around(this::commitAlone);
 
-    /** The cursors that still read from the store itself. */
-    private final Set<RangeCursor> attached = new HashSet<>();
-
-    /** The snapshots that still read from the store itself. */
-    private final Set<LazySnapshot> snapshots = new HashSet<>();
+    private final LockedViews lockedViews;
+    private final @Nullable ConcurrentStore concurrent;
 
     StoreAdapter(ManagedStore store) {
         this.store = store;
+        this.lockedViews = new LockedViews(store, this);
+        this.concurrent = store.concurrent();
     }
 
     @Override
@@ -100,7 +91,7 @@ final class StoreAdapter implements KeyValueStore {
             bytes += entry.size();
         }
         // A caller that has synchronized on this store would wait for a group whose leader waits for that lock.
-        if (bytes > MAX_GROUPED_BYTES || Thread.holdsLock(this)) {
+        if (!store.syncsEachWrite() || bytes > MAX_GROUPED_BYTES || Thread.holdsLock(this)) {
             commitAlone(batch);
         } else {
             groupCommit.write(batch);
@@ -132,60 +123,43 @@ final class StoreAdapter implements KeyValueStore {
     private synchronized void change(SimpleStore.Change change) throws IOException {
         store.checkOpen();
         if (!store.hasFailed()) { // otherwise the store rejects the change
-            attached.forEach(RangeCursor::detach);
-            attached.clear();
-            snapshots.forEach(LazySnapshot::detach);
-            snapshots.clear();
+            lockedViews.detachAll();
         }
         change.run();
     }
 
     @Override
-    public synchronized byte @Nullable [] get(byte[] key) throws IOException {
+    public byte @Nullable [] get(byte[] key) throws IOException {
         store.checkOpen();
         Limits.checkKey(key);
-        byte[] value = store.get(key);
+        byte[] value = concurrent != null ? concurrent.get(key) : getUnderLock(key);
         return value == null ? null : value.clone();
     }
 
+    private synchronized byte @Nullable [] getUnderLock(byte[] key) throws IOException {
+        return store.get(key);
+    }
+
     @Override
-    public synchronized Cursor scan(KeyRange range) throws IOException {
-        return forward(entriesOf(store::scan, range));
+    public Cursor scan(KeyRange range) throws IOException {
+        ReadView view = view(range);
+        return new ViewCursor(store, view, range, false, view::close);
     }
 
-    private Cursor forward(EntryIterator entries) {
-        RangeCursor cursor = new RangeCursor(entries);
-        attached.add(cursor);
-        return cursor;
-    }
-
-    /** Reads the whole range into memory, because a simple store iterates only forward. */
     @Override
-    public synchronized Cursor scanReverse(KeyRange range) throws IOException {
-        return reversed(entriesOf(store::scan, range));
+    public Cursor scanReverse(KeyRange range) throws IOException {
+        ReadView view = view(range);
+        return new ViewCursor(store, view, range, true, view::close);
     }
 
-    private Cursor reversed(EntryIterator ascending) throws IOException {
-        List<KeyValue> entries = ascending.toList();
-        Collections.reverse(entries);
-        return new RangeCursor(EntryIterator.of(entries));
+    @Override
+    public Snapshot snapshot() {
+        return new ViewSnapshot(store, view(KeyRange.all()));
     }
 
-    private EntryIterator entriesOf(Source source, KeyRange range) throws IOException {
+    private ReadView view(KeyRange range) {
         store.checkOpen();
-        EntryIterator entries = source.scan(Objects.requireNonNullElse(range.from(), Bytes.EMPTY));
-        return () -> {
-            KeyValue entry = entries.next();
-            return entry != null && range.contains(entry.key()) ? entry : null;
-        };
-    }
-
-    @Override
-    public synchronized Snapshot snapshot() {
-        store.checkOpen();
-        LazySnapshot snapshot = new LazySnapshot();
-        snapshots.add(snapshot);
-        return snapshot;
+        return concurrent != null ? concurrent.view(range) : lockedViews.open(range);
     }
 
     @Override
@@ -210,10 +184,13 @@ final class StoreAdapter implements KeyValueStore {
 
     @Override
     public synchronized StoreStats stats() {
+        // Read first: if no work is pending, the picture is final.
+        boolean isBusy = concurrent != null && concurrent.isBusy();
         StorePicture picture = picture();
         // A store that describes nothing has unknown sizes, which must not be reported as 0.
         StoreStats sizes = picture.memtables().isEmpty() ? StoreStats.none() : sizesOf(picture);
-        return sizes.with("writes_stopped", store.hasFailed() ? 1 : 0, "(1: yes)");
+        StoreStats stats = sizes.with("writes_stopped", store.hasFailed() ? 1 : 0, "(1: yes)");
+        return concurrent == null ? stats : stats.with("background_work", isBusy ? 1 : 0, "(1: yes)");
     }
 
     private static StoreStats sizesOf(StorePicture picture) {
@@ -241,125 +218,5 @@ final class StoreAdapter implements KeyValueStore {
     @Override
     public synchronized void close() throws IOException {
         store.close();
-    }
-
-    /** The store's entries, or a copy of them. */
-    private interface Source {
-        EntryIterator scan(byte[] from) throws IOException;
-    }
-
-    /** A copy-on-write snapshot. All entries are copied into memory if the store is about to change while it is open. */
-    private final class LazySnapshot implements Snapshot {
-        private Source source = store::scan;
-
-        void detach() {
-            try {
-                NavigableMap<byte[], KeyValue> copy = new TreeMap<>(Bytes::compare);
-                source.scan(Bytes.EMPTY).toList().forEach(entry -> copy.put(entry.key(), entry));
-                source = from -> EntryIterator.of(copy.tailMap(from).values());
-            } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                source = from -> {
-                    throw e;
-                }; // fails the snapshot instead of the unrelated write
-            }
-        }
-
-        @Override
-        public byte @Nullable [] get(byte[] key) throws IOException {
-            Entry entry = find(key);
-            return entry == null ? null : entry.value();
-        }
-
-        @Override
-        public Cursor scan(KeyRange range) throws IOException {
-            synchronized (StoreAdapter.this) {
-                return forward(entriesOf(source, range));
-            }
-        }
-
-        @Override
-        public Cursor scanReverse(KeyRange range) throws IOException {
-            synchronized (StoreAdapter.this) {
-                return reversed(entriesOf(source, range));
-            }
-        }
-
-        @Override
-        public void close() {
-            synchronized (StoreAdapter.this) {
-                snapshots.remove(this);
-                source = from -> {
-                    throw new IllegalStateException("the snapshot is closed");
-                };
-            }
-        }
-    }
-
-    /**
-     * A copy-on-write cursor. A simple store keeps no old versions, so the rest of the range is copied into memory if
-     * the store is about to change while the cursor is open.
-     */
-    private final class RangeCursor implements Cursor {
-        private EntryIterator entries;
-        private @Nullable KeyValue current;
-
-        RangeCursor(EntryIterator entries) {
-            this.entries = entries;
-        }
-
-        void detach() {
-            try {
-                entries = EntryIterator.of(entries.toList());
-            } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                entries = () -> {
-                    throw e;
-                }; // fails the scan instead of the unrelated write
-            }
-        }
-
-        @Override
-        public boolean next() throws IOException {
-            synchronized (StoreAdapter.this) {
-                store.checkOpen();
-                try {
-                    current = entries.next();
-                    return current != null;
-                } catch (IOException e) {
-                    entries = () -> {
-                        throw e;
-                    }; // a retry would skip the unreadable entries
-                    throw e;
-                }
-            }
-        }
-
-        @Override
-        public byte[] key() {
-            return current().key().clone();
-        }
-
-        @Override
-        public byte[] value() {
-            return requireNonNull(current().value(), "the store's scan returned a tombstone")
-                    .clone();
-        }
-
-        private KeyValue current() {
-            if (current == null) {
-                throw new IllegalStateException("the cursor is not at an entry; check the result of next()");
-            }
-            return current;
-        }
-
-        @Override
-        public void close() {
-            synchronized (StoreAdapter.this) {
-                attached.remove(this);
-                current = null;
-                entries = () -> {
-                    throw new IllegalStateException("the cursor is closed");
-                };
-            }
-        }
     }
 }

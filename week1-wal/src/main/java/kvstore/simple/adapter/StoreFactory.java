@@ -1,6 +1,7 @@
 package kvstore.simple.adapter;
 
 import java.io.IOException;
+import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.simple.log.WriteAheadLog;
 
@@ -9,8 +10,13 @@ public interface StoreFactory {
     /** Returns the engine's name. A directory records it, so that engines refuse each other's files. */
     String name();
 
-    /** Creates the store's objects, without any I/O. The store closes the log. */
-    SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes);
+    /** Creates the store's objects, without opening or changing a file. The store closes the log. */
+    SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes) throws IOException;
+
+    /** Returns a factory whose stores follow these options. Without them, a store starts no thread. */
+    default StoreFactory with(StoreOptions options) {
+        return this;
+    }
 
     /** Creates the files that a new store needs besides its log. An attempt before a crash may have left them. */
     default void createFiles(DataDirectory directory) throws IOException {}

@@ -84,7 +84,7 @@ final class TestEngine {
         }
 
         @Override
-        public SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes) {
+        public SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes) throws IOException {
             return new Observed(leveled.newStore(directory, log, memtableBytes));
         }
     }

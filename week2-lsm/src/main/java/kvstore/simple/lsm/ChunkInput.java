@@ -18,8 +18,11 @@ final class ChunkInput {
     private final int[] checksums;
     private final byte[] footer;
 
-    private int cachedNumber = -1;
-    private byte[] cachedChunk = Bytes.EMPTY;
+    /** One field for the number and the bytes, so that concurrent readers never see the parts of two chunks. */
+    private volatile Chunk cached = new Chunk(-1, Bytes.EMPTY);
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Chunk(int number, byte[] bytes) {}
 
     /** Reads and verifies the checksums and the footer. The file's size determines the number of chunks. */
     ChunkInput(ReadFile file, Path path) throws IOException {
@@ -66,11 +69,12 @@ final class ChunkInput {
 
     /** Returns a verified chunk. The latest one is cached, because a scan reads many entries from it. */
     private byte[] chunk(int number) throws IOException {
-        if (number != cachedNumber) {
-            cachedChunk = loadChunk(number);
-            cachedNumber = number;
+        Chunk chunk = cached;
+        if (chunk.number() != number) {
+            chunk = new Chunk(number, loadChunk(number));
+            cached = chunk;
         }
-        return cachedChunk;
+        return chunk.bytes();
     }
 
     /** Reads a chunk from the file. Throws {@link #corruption} if its checksum is wrong. */

@@ -1,8 +1,8 @@
 package kvstore.simple.lsm;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import kvstore.directory.DataDirectory;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class TableStack implements Tables {
     private final DataDirectory directory;
 
-    /** The open tables, newest first. */
-    private final List<SSTable> tables = new ArrayList<>();
+    /** The open tables, newest first. A change replaces the list's array, so readers need no lock. */
+    private final List<SSTable> tables = new CopyOnWriteArrayList<>();
 
     TableStack(DataDirectory directory) {
         this.directory = directory;
@@ -60,6 +60,14 @@ final class TableStack implements Tables {
         // exercise week2/simple-stack
         return tables.stream().map(table -> table.scan(from)).toList();
         // exercise ends
+    }
+
+    /** A table is never deleted, so a copy of the list suffices. */
+    @Override
+    public Pinned pin() {
+        TableStack copy = new TableStack(directory);
+        copy.tables.addAll(tables);
+        return copy::scans;
     }
 
     @Override

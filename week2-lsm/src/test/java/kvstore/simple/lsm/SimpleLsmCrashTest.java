@@ -17,4 +17,9 @@ class SimpleLsmCrashTest {
     void powerCutWithoutFsyncLeavesAPrefixOfTheWrites() throws IOException {
         check.checkPowerCuts(false);
     }
+
+    @Test
+    void powerCutWithAFrozenMemtableLosesNothing() throws IOException {
+        StoreContract.of(new SimpleLsmFactory(_ -> {}), Setting.seed()).checkPowerCuts();
+    }
 }

@@ -15,8 +15,11 @@ public final class OwnLeveled {
      */
     public static SimpleStore create(Disk disk, Path directory, long memtableBytes) {
         // exercise week3/own-leveled
+        var options = kvstore.StoreOptions.defaults()
+                .withCompaction(kvstore.CompactionStrategy.TIERED)
+                .withBlockCacheBytes(0);
         return new kvstore.simple.adapter.GuidedStore(
-                new kvstore.simple.leveled.SimpleLeveledFactory(), disk, directory, memtableBytes);
+                new kvstore.simple.leveled.SimpleLeveledFactory(options, null), disk, directory, memtableBytes);
         // exercise ends
     }
 }

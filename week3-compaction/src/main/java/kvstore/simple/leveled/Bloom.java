@@ -5,16 +5,20 @@ import java.util.List;
 
 /** A Bloom filter: a set that never misses a key that was added, and wrongly reports about 1 % of all other keys. */
 final class Bloom {
-    private static final int BITS_PER_KEY = 10;
+    static final int BITS_PER_KEY = 10;
 
-    /** The number of bits that each key sets. The optimum is {@code BITS_PER_KEY} times ln 2. */
+    /** The number of bits that each key sets. The optimum is {@link #BITS_PER_KEY} times ln 2. */
     private static final int PROBES = 7;
 
     private final int bitCount;
     private final BitSet bits;
 
     Bloom(List<byte[]> keys) {
-        bitCount = Math.max(Long.SIZE, Math.multiplyExact(keys.size(), BITS_PER_KEY));
+        this(keys, BITS_PER_KEY);
+    }
+
+    Bloom(List<byte[]> keys, int bitsPerKey) {
+        bitCount = Math.max(Long.SIZE, Math.multiplyExact(keys.size(), bitsPerKey));
         bits = new BitSet(bitCount);
         keys.forEach(this::add);
     }

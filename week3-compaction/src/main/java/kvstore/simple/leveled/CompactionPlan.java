@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import kvstore.simple.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choice of tables for one leveled compaction.
+ * The tables of one merge, and their choice by leveled compaction.
  *
  * @param inputs the tables to merge, newest first
  * @param dropsTombstones whether no deeper table can have a value that a tombstone of the inputs must still hide
@@ -76,5 +77,38 @@ record CompactionPlan(List<Table> inputs, int outputLevel, boolean dropsTombston
         List<Table> all = version.tables();
         return new CompactionPlan(
                 all, all.isEmpty() ? 1 : Math.max(1, all.getLast().level()), true);
+    }
+
+    /** Throws {@link IllegalArgumentException} if this merge could lose an entry, or bring back an older one. */
+    void validate(Version version) {
+        require(outputLevel >= 1 && outputLevel < Version.LEVELS, () -> "its output level is not 1 to 6");
+        List<Table> others = new ArrayList<>(version.tables());
+        for (Table input : inputs) {
+            require(others.remove(input), () -> input + " is listed twice, or is not in the current version");
+        }
+        for (int i = 0; i < inputs.size(); i++) {
+            Table input = inputs.get(i);
+            for (Table later : inputs.subList(i + 1, inputs.size())) {
+                require(
+                        !later.overlaps(input) || input.isNewerThan(later),
+                        () -> "its inputs are not newest first: " + later + " is newer than " + input);
+            }
+            for (Table other : others) {
+                if (other.overlaps(input)) {
+                    boolean isNewer = other.isNewerThan(input);
+                    require(
+                            isNewer ? other.level() < outputLevel : other.level() > outputLevel,
+                            () -> "it leaves out " + other + ", which overlaps " + input + " and lies in its way");
+                    require(isNewer || !dropsTombstones, () -> "it drops tombstones that may hide values of " + other);
+                }
+            }
+        }
+    }
+
+    private void require(boolean condition, Supplier<String> problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(
+                    "the compaction plan is invalid, because " + problem.get() + ": " + this);
+        }
     }
 }

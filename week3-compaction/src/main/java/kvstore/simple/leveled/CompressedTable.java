@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.directory.DataDirectory;
@@ -18,7 +19,7 @@ import kvstore.simple.KeyValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of compressed blocks. Its index is sparse: it has one key for each {@link Block}, so a lookup is a binary search
+ * A table of blocks, which may be compressed. Its index is sparse: it has one key for each {@link Block}, so a lookup is a binary search
  * in memory, and then a search in one block. Each of these parts is a {@link Section}, with a checksum:
  *
  * <pre>
@@ -30,7 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompressedTable implements TableFile {
     static final int MAGIC = 0x5A54564B; // "KVTZ"
-    static final int VERSION = 1;
+
+    /** The version of a table whose blocks are zlib streams. */
+    static final int DEFLATED = 1;
+
+    /** The version of a table whose blocks are not compressed. */
+    static final int UNCOMPRESSED = 2;
+
     static final int FOOTER_CONTENT_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     private final ReadFile file;
@@ -38,11 +45,17 @@ final class CompressedTable implements TableFile {
     private final long fileBytes;
     private final Section hashes;
     private final byte[] firstKey;
+    private final boolean isDeflated;
+    private final BlockCache cache;
 
     /** One pointer for each block, in key order. */
     private final List<Block.Pointer> index = new ArrayList<>();
 
-    private CompressedTable(ReadFile file, Path path) throws IOException {
+    /** The cache's slot for each block. */
+    private final List<BlockCache.Slot> slots;
+
+    private CompressedTable(ReadFile file, Path path, BlockCache cache) throws IOException {
+        this.cache = cache;
         this.file = file;
         this.path = path;
         this.fileBytes = file.size();
@@ -51,29 +64,25 @@ final class CompressedTable implements TableFile {
         long hashesOffset = footer.getLong();
         long indexOffset = footer.getLong();
         int version = footer.getInt();
-        if (version != VERSION) {
-            throw new UnsupportedFormatException(path, "compressed table format", version, VERSION);
+        if (version != DEFLATED && version != UNCOMPRESSED) {
+            throw new UnsupportedFormatException(path, "compressed table format", version, UNCOMPRESSED);
         }
+        isDeflated = version == DEFLATED;
         hashes = Section.between(hashesOffset, indexOffset);
         ByteBuffer in = Bytes.wrap(Section.between(indexOffset, footerOffset).read(file, path));
         firstKey = Bytes.take(in, in.getInt());
         while (in.hasRemaining()) {
             index.add(new Block.Pointer(Bytes.take(in, in.getInt()), new Section(in.getLong(), in.getInt())));
         }
-    }
-
-    /** Writes {@code sstable_<number>.db} atomically and durably, and opens it. */
-    static CompressedTable create(DataDirectory directory, long number, EntryIterator entries) throws IOException {
-        directory.publish(FileNames.table(number), file -> new CompressedTableWriter(file).write(entries));
-        return open(directory, number);
+        slots = Stream.generate(BlockCache.Slot::new).limit(index.size()).toList();
     }
 
     /** Reads the index of a file that ends with {@link #MAGIC}. */
-    static CompressedTable open(DataDirectory directory, long number) throws IOException {
+    static CompressedTable open(DataDirectory directory, long number, BlockCache cache) throws IOException {
         Path path = directory.file(FileNames.table(number));
         ReadFile file = directory.disk().openRead(path);
         try {
-            return new CompressedTable(file, path);
+            return new CompressedTable(file, path, cache);
         } catch (IOException | RuntimeException | Error e) {
             Closing.after(e, file);
             throw e;
@@ -100,8 +109,8 @@ final class CompressedTable implements TableFile {
     @Override
     public @Nullable KeyValue get(byte[] key) throws IOException {
         // exercise week3/simple-block-read
-        KeyValue first = scan(key).next();
-        return first != null && Arrays.equals(first.key(), key) ? first : null;
+        int position = blockOf(key);
+        return position < index.size() ? block(position).get(key) : null;
         // exercise ends
     }
 
@@ -116,10 +125,8 @@ final class CompressedTable implements TableFile {
             public @Nullable KeyValue next() throws IOException {
                 KeyValue entry = current.next();
                 if (entry == null && nextBlock < index.size()) {
-                    List<KeyValue> block = readBlock(nextBlock);
+                    current = scanBlock(nextBlock, from);
                     nextBlock++;
-                    block.removeIf(each -> Bytes.compare(each.key(), from) < 0);
-                    current = EntryIterator.of(block);
                     entry = current.next();
                 }
                 return entry;
@@ -128,9 +135,33 @@ final class CompressedTable implements TableFile {
         // exercise ends
     }
 
-    /** Reads, verifies and decompresses the block at a position of {@link #index}. Returns a new, modifiable list. */
+    /** Returns the block at a position of {@link #index}, from the cache if possible. */
+    private Block block(int position) throws IOException {
+        Block block = cache.get(slots.get(position));
+        if (block == null) {
+            block = loadBlock(position);
+            cache.put(slots.get(position), block);
+        }
+        return block;
+    }
+
+    /**
+     * Iterates over one block, from a key on. A scan of the whole table, as for a merge, bypasses the cache: it would
+     * evict the blocks in use for blocks that it needs only once.
+     */
+    private EntryIterator scanBlock(int position, byte[] from) throws IOException {
+        return (from.length == 0 ? loadBlock(position) : block(position)).scan(from);
+    }
+
+    /** Reads, verifies and decompresses a block. */
+    private Block loadBlock(int position) throws IOException {
+        byte[] stored = index.get(position).section().read(file, path);
+        return new Block(isDeflated ? Block.decompress(stored) : stored);
+    }
+
+    /** Reads all entries of a block from the disk, into a new list. */
     private List<KeyValue> readBlock(int position) throws IOException {
-        return Block.decode(index.get(position).section().read(file, path));
+        return scanBlock(position, Bytes.EMPTY).toList();
     }
 
     @Override
@@ -190,6 +221,7 @@ final class CompressedTable implements TableFile {
 
     @Override
     public void close() throws IOException {
+        cache.remove(slots);
         file.close();
     }
 }

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
 import kvstore.io.AppendFile;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
@@ -14,11 +16,22 @@ import kvstore.simple.KeyValue;
 @SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 final class CompressedTableWriter {
     private final AppendFile file;
+    private final boolean compresses;
     private final ByteArrayOutputStream hashes = new ByteArrayOutputStream();
     private byte[] firstKey = Bytes.EMPTY;
 
-    CompressedTableWriter(AppendFile file) {
+    CompressedTableWriter(AppendFile file, boolean compresses) {
         this.file = file;
+        this.compresses = compresses;
+    }
+
+    /** Writes {@code sstable_<number>.db} atomically and durably. */
+    static void publish(DataDirectory directory, long number, EntryIterator entries, boolean compresses)
+            throws IOException {
+        if (!compresses) {
+            directory.allowCourseLayout();
+        }
+        directory.publish(FileNames.table(number), file -> new CompressedTableWriter(file, compresses).write(entries));
     }
 
     /** Writes a whole table. There is at least one entry, and the keys are strictly ascending. */
@@ -30,7 +43,8 @@ final class CompressedTableWriter {
         long hashesOffset = Section.append(file, hashes.toByteArray()).offset();
         long indexOffset = Section.append(file, encode(index)).offset();
         ByteBuffer footer = Bytes.allocate(CompressedTable.FOOTER_CONTENT_BYTES);
-        footer.putLong(hashesOffset).putLong(indexOffset).putInt(CompressedTable.VERSION);
+        footer.putLong(hashesOffset).putLong(indexOffset);
+        footer.putInt(compresses ? CompressedTable.DEFLATED : CompressedTable.UNCOMPRESSED);
         Section.append(file, footer.array());
         Bytes.append(file, littleEndian(CompressedTable.MAGIC));
     }
@@ -54,13 +68,14 @@ final class CompressedTableWriter {
         // exercise ends
     }
 
-    /** Compresses and appends one block, and remembers its keys for the filter. Returns the block's place. */
+    /** Encodes and appends one block, and remembers its keys for the filter. Returns the block's place. */
     private Section appendBlock(List<KeyValue> block) throws IOException {
         if (hashes.size() == 0) {
             firstKey = block.getFirst().key();
         }
         block.forEach(entry -> hashes.writeBytes(TableFile.hashOf(entry.key())));
-        return Section.append(file, Block.encode(block));
+        byte[] bytes = Block.encode(block);
+        return Section.append(file, compresses ? Block.compress(bytes) : bytes);
     }
 
     private byte[] encode(List<Block.Pointer> index) {

@@ -2,17 +2,20 @@ package kvstore.simple.leveled;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
-import kvstore.directory.FileNames;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
 import kvstore.simple.adapter.SimpleStore;
+import kvstore.simple.lsm.BackgroundTask;
 import kvstore.simple.lsm.MergeIterator;
 import kvstore.simple.lsm.SSTable;
 import kvstore.simple.lsm.Tables;
@@ -20,33 +23,66 @@ import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables in levels. Compaction runs in the writer's thread after each flush.
+ * Tables in levels. Every change has three steps: write the new tables, replace the manifest, and delete the tables that
+ * it no longer lists. The second step is the commit point. A crash before or after it leaves only unlisted files behind.
  *
- * <p>Every change has three steps: write the new tables, replace the manifest, and delete the tables that it no longer
- * lists. The second step is the commit point. A crash before or after it leaves only unlisted files behind.
+ * <p><b>Threads.</b> One flush, one merge and any number of reads may run at once. A flush holds this object's lock
+ * throughout, a merge only while it begins and commits, and a read never.
  */
 final class LeveledTables implements Tables {
+    /** A flush waits for compaction at this many tables on level 0, because each of them slows down the reads. */
+    static final int MAX_LEVEL_0_TABLES = 12;
+
     private final DataDirectory directory;
+    private final StoreOptions options;
 
     /** The total {@link KeyValue#size} at which a compaction ends an output table. */
     private final long tableBytes;
 
-    /** All open files by table number, including those of a change that failed before its commit. */
-    private final Map<Long, TableFile> openFiles = new HashMap<>();
+    private final TableFiles files;
+    private final Readers readers = new Readers(this::version);
+    private final BackgroundTask compaction;
+    private final BackgroundTask cleanup;
 
-    private Version version = new Version(List.of());
-    private long nextNumber;
+    /** The tables that the manifest no longer lists, but that a reader still uses. */
+    private final Set<Long> obsolete = new TreeSet<>();
 
-    LeveledTables(DataDirectory directory, long tableBytes) {
+    private volatile Version version = new Version(List.of());
+
+    /** The tables from this number on were created after the latest merge began: by that merge, or by a flush. */
+    private long mergeStart = Long.MAX_VALUE;
+
+    /** @param executor runs the compactions, and deletes tables after their last reader */
+    LeveledTables(DataDirectory directory, long tableBytes, StoreOptions options, Executor executor) {
         this.directory = directory;
+        this.options = options;
         this.tableBytes = tableBytes;
+        this.files = new TableFiles(directory, options);
+        this.compaction = new BackgroundTask("compaction", executor, this::runPolicy);
+        this.cleanup = new BackgroundTask("deletion of a table", executor, this::deleteObsolete);
     }
 
-    /** Adds a table to level 0, and calls {@link CompactionPolicy#afterFlush}. */
+    /** Adds a table to level 0, and starts a compaction. Throws if an earlier one has failed. */
     @Override
     public void add(EntryIterator entries) throws IOException {
-        addToLevel0(entries);
-        CompactionPolicy.afterFlush(this, tableBytes);
+        if (version.level(0).size() >= MAX_LEVEL_0_TABLES) {
+            compaction.await();
+        }
+        synchronized (this) {
+            addToLevel0(entries);
+        }
+        compaction.start();
+        compaction.throwIfFailed();
+        cleanup.throwIfFailed();
+    }
+
+    private void runPolicy() throws IOException {
+        if (options.isCompacting()) {
+            switch (options.compaction()) {
+                case LEVELED -> compactWhileNeeded();
+                case TIERED -> CompactionPolicy.afterFlush(this, tableBytes);
+            }
+        }
     }
 
     /** Writes a table on level 0, and commits it. */
@@ -69,7 +105,8 @@ final class LeveledTables implements Tables {
     }
 
     /** Records a version in the manifest, makes it the current one, and deletes all other table files. */
-    private void commit(Version next) throws IOException {
+    private synchronized void commit(Version proposed) throws IOException {
+        Version next = withRecentFlushes(proposed);
         // exercise week3/simple-commit
         Map<Long, Integer> levelByTable = new TreeMap<>();
         next.tables().forEach(table -> levelByTable.put(table.number(), table.level()));
@@ -96,6 +133,7 @@ final class LeveledTables implements Tables {
 
     /** Merges the inputs into tables of about {@link #tableBytes}, which replace the inputs in one commit. */
     void compact(CompactionPlan plan) throws IOException {
+        beginMerge(plan);
         // exercise week3/simple-compact
         MergeIterator merged = new MergeIterator(plan.inputs().stream()
                 .map(table -> table.file().scan(Bytes.EMPTY))
@@ -117,29 +155,44 @@ final class LeveledTables implements Tables {
         // exercise ends
     }
 
+    private synchronized void beginMerge(CompactionPlan plan) {
+        plan.validate(version);
+        mergeStart = files.nextNumber();
+    }
+
+    /** A merge derives its version without the lock, so that version may lack the tables of concurrent flushes. */
+    private Version withRecentFlushes(Version proposed) {
+        List<Table> missing = version.level(0).stream()
+                .filter(table ->
+                        table.number() >= mergeStart && !proposed.level(0).contains(table))
+                .toList();
+        return proposed.with(List.of(), missing);
+    }
+
     /** Durably writes a table with the next number. It is not part of the store until a commit lists it. */
     private Table createTable(int level, EntryIterator entries) throws IOException {
-        return register(nextNumber, level, CompressedTable.create(directory, nextNumber, entries));
+        return files.create(level, entries);
     }
 
     /** Opens an existing table. A missing file is reported as corruption. */
     private Table openTable(long number, int level) throws IOException {
-        return register(number, level, TableFile.open(directory, number));
+        return files.open(number, level);
     }
 
-    private Table register(long number, int level, TableFile file) throws IOException {
-        openFiles.put(number, file);
-        nextNumber = Math.max(nextNumber, number + 1);
-        return new Table(number, level, file);
-    }
-
-    /** Closes a table if it is open, and deletes its file. */
+    /** Closes and deletes an unlisted table, after its last reader. Spares the outputs of a running merge. */
     private void deleteTable(long number) throws IOException {
-        TableFile file = openFiles.remove(number);
-        if (file != null) {
-            file.close();
+        if (readers.use(number)) {
+            obsolete.add(number);
+        } else if (number < mergeStart) {
+            obsolete.remove(number);
+            files.delete(number);
         }
-        directory.delete(FileNames.table(number));
+    }
+
+    private synchronized void deleteObsolete() throws IOException {
+        for (long number : List.copyOf(obsolete)) {
+            deleteTable(number);
+        }
     }
 
     Version version() {
@@ -148,7 +201,12 @@ final class LeveledTables implements Tables {
 
     @Override
     public @Nullable KeyValue get(byte[] key) throws IOException {
-        return version.get(key);
+        Version current = readers.enter();
+        try {
+            return current.get(key);
+        } finally {
+            leave(current);
+        }
     }
 
     @Override
@@ -157,8 +215,35 @@ final class LeveledTables implements Tables {
     }
 
     @Override
+    public Pinned pin() {
+        Version current = readers.enter();
+        return new Pinned() {
+            @Override
+            public List<EntryIterator> scans(byte[] from) {
+                return current.scans(from);
+            }
+
+            @Override
+            public void close() {
+                leave(current);
+            }
+        };
+    }
+
+    private void leave(Version used) {
+        if (readers.leave(used)) {
+            cleanup.start();
+        }
+    }
+
+    @Override
+    public boolean isBusy() {
+        return compaction.isBusy() || cleanup.isBusy();
+    }
+
+    @Override
     public Optional<SimpleStore.Change> fullCompaction() {
-        return Optional.of(() -> compact(CompactionPlan.full(version)));
+        return Optional.of(() -> compaction.runAlone(() -> compact(CompactionPlan.full(version))));
     }
 
     @Override
@@ -168,8 +253,9 @@ final class LeveledTables implements Tables {
 
     @Override
     public void close() throws IOException {
-        for (TableFile file : openFiles.values()) {
-            file.close();
+        try (files;
+                cleanup) {
+            compaction.close();
         }
     }
 }

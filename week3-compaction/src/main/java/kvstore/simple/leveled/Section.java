@@ -32,7 +32,7 @@ record Section(long offset, int length) {
 
     /** Returns the contents. Throws {@link CorruptionException} unless they are intact. */
     byte[] read(ReadFile file, Path path) throws IOException {
-        if (offset < 0 || length < 0 || offset > file.size() - length - CHECKSUM_BYTES) {
+        if (offset < 0 || length < 0) {
             throw new CorruptionException(path, Math.max(0, offset), "an intact table", "a section outside the file");
         }
         ByteBuffer in = Bytes.wrap(Bytes.read(file, offset, length + CHECKSUM_BYTES));

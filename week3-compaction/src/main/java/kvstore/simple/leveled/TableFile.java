@@ -14,12 +14,12 @@ import kvstore.simple.lsm.SSTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open, non-empty table of either format. New tables are compressed. An existing store may also have tables in week
+ * An open, non-empty table of either format. New tables have blocks. An existing store may also have tables in week
  * 2's format, until compaction has rewritten them.
  */
 sealed interface TableFile extends Closeable permits CompressedTable, TableFile.Plain {
     /** Opens {@code sstable_<number>.db}, whose last four bytes name its format. A missing file is corruption. */
-    static TableFile open(DataDirectory directory, long number) throws IOException {
+    static TableFile open(DataDirectory directory, long number, BlockCache cache) throws IOException {
         Path path = directory.requireFile(FileNames.table(number));
         boolean isCompressed;
         try (ReadFile file = directory.disk().openRead(path)) {
@@ -27,12 +27,14 @@ sealed interface TableFile extends Closeable permits CompressedTable, TableFile.
             isCompressed =
                     at >= 0 && Bytes.wrap(Bytes.read(file, at, Integer.BYTES)).getInt() == CompressedTable.MAGIC;
         }
-        return isCompressed ? CompressedTable.open(directory, number) : new Plain(SSTable.open(directory, number));
+        return isCompressed
+                ? CompressedTable.open(directory, number, cache)
+                : new Plain(SSTable.open(directory, number));
     }
 
     /** Reads a whole table, which verifies every checksum, and returns the number of its entries. */
     static long verify(DataDirectory directory, long number) throws IOException {
-        try (TableFile file = open(directory, number)) {
+        try (TableFile file = open(directory, number, new BlockCache(0))) {
             return switch (file) {
                 case CompressedTable table -> table.verify();
                 case Plain _ -> SSTable.verify(directory, number);

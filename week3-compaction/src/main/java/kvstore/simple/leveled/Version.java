@@ -24,13 +24,26 @@ final class Version {
 
     private final List<List<Table>> levels;
 
+    /** @throws IllegalArgumentException if a level does not exist, or tables overlap below level 0 */
     Version(List<Table> tables) {
+        for (Table table : tables) {
+            if (table.level() < 0 || table.level() >= LEVELS) {
+                throw new IllegalArgumentException("there are only the levels 0 to " + (LEVELS - 1) + ": " + table);
+            }
+        }
         levels = IntStream.range(0, LEVELS)
                 .mapToObj(level -> tables.stream()
                         .filter(table -> table.level() == level)
                         .sorted(level == 0 ? NEWEST_FIRST : BY_KEY)
                         .toList())
                 .toList();
+        for (List<Table> sorted : levels.subList(1, LEVELS)) {
+            for (int i = 1; i < sorted.size(); i++) {
+                if (sorted.get(i - 1).overlaps(sorted.get(i))) {
+                    throw new IllegalArgumentException("tables overlap: " + sorted.subList(i - 1, i + 1));
+                }
+            }
+        }
     }
 
     /** Returns the tables of a level: newest first on level 0, and in key order on the others. */

@@ -95,7 +95,7 @@ class SimpleBlockReadTest {
     }
 
     private void readAll() throws IOException {
-        try (TableFile table = TableFile.open(directory, 0)) {
+        try (TableFile table = TableFile.open(directory, 0, new BlockCache(0))) {
             table.keyHashes();
             table.scan(Bytes.EMPTY).toList();
         }
@@ -107,6 +107,6 @@ class SimpleBlockReadTest {
     }
 
     private TableFile create(List<KeyValue> entries) throws IOException {
-        return CompressedTable.create(directory, 0, EntryIterator.of(entries));
+        return TestTree.create(directory, 0, entries, new BlockCache(0));
     }
 }

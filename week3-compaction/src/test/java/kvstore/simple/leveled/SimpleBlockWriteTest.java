@@ -13,6 +13,7 @@ import java.util.List;
 import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.TestData;
+import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
 import org.junit.jupiter.api.Test;
@@ -55,12 +56,15 @@ class SimpleBlockWriteTest {
         directory(disk)
                 .publish(
                         "blocks",
-                        file -> index.addAll(new CompressedTableWriter(file).writeBlocks(EntryIterator.of(entries))));
+                        file -> index.addAll(
+                                new CompressedTableWriter(file, true).writeBlocks(EntryIterator.of(entries))));
         Path path = DATA.resolve("blocks");
         List<List<KeyValue>> blocks = new ArrayList<>();
         try (ReadFile file = disk.openRead(path)) {
             for (Block.Pointer pointer : index) {
-                blocks.add(Block.decode(pointer.section().read(file, path)));
+                blocks.add(new Block(Block.decompress(pointer.section().read(file, path)))
+                        .scan(Bytes.EMPTY)
+                        .toList());
             }
         }
         return blocks;

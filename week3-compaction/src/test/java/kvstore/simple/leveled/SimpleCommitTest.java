@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import kvstore.CorruptionException;
+import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.sim.Fault;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class SimpleCommitTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final DataDirectory directory = directory(disk);
-    private final LeveledTables tables = new LeveledTables(directory, 4096);
+    private final LeveledTables tables = new LeveledTables(directory, 4096, StoreOptions.defaults(), Runnable::run);
 
     @Test
     void flushedTablesAreListedOnLevel0() throws IOException {

@@ -5,11 +5,13 @@ import static kvstore.simple.check.Fixtures.directory;
 import static kvstore.simple.check.Fixtures.put;
 import static kvstore.simple.check.Fixtures.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.Setting;
@@ -27,7 +29,8 @@ class SimpleCompactTest {
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final DataDirectory directory = directory(disk);
-    private final LeveledTables tables = new LeveledTables(directory, TABLE_BYTES);
+    private final LeveledTables tables =
+            new LeveledTables(directory, TABLE_BYTES, StoreOptions.defaults(), Runnable::run);
 
     @Test
     void tombstonesAreDroppedOnlyIfThePlanAllowsIt() throws IOException {
@@ -77,6 +80,30 @@ class SimpleCompactTest {
                     .as("pending compaction")
                     .isNull();
         }
+    }
+
+    @Test
+    void invalidPlanIsRefusedAndChangesNothing() throws IOException {
+        tables.addToLevel0(EntryIterator.of(List.of(put("a", "1"))));
+        tables.compact(new CompactionPlan(tables.version().tables(), 2, true));
+        tables.addToLevel0(EntryIterator.of(List.of(put("a", "2"))));
+        tables.addToLevel0(EntryIterator.of(List.of(tombstone("a"))));
+        List<Table> all = tables.version().tables();
+        List<Table> level0 = tables.version().level(0);
+        long before = disk.contentsHash();
+
+        Map.of(
+                        new CompactionPlan(all, Version.LEVELS, true), "output level is not 1 to 6",
+                        new CompactionPlan(all, 0, true), "output level is not 1 to 6",
+                        new CompactionPlan(all.reversed(), 2, true), "not newest first",
+                        new CompactionPlan(List.of(all.get(2), all.get(2)), 3, true), "listed twice",
+                        new CompactionPlan(all.subList(0, 1), 1, false), "leaves out table 2 on level 0",
+                        new CompactionPlan(level0, 2, false), "leaves out table 1 on level 2",
+                        new CompactionPlan(level0, 3, false), "leaves out table 1 on level 2",
+                        new CompactionPlan(level0, 1, true), "drops tombstones")
+                .forEach((plan, problem) ->
+                        assertThatThrownBy(() -> tables.compact(plan)).hasMessageContaining(problem));
+        assertThat(disk.contentsHash()).isEqualTo(before);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package kvstore.simple.leveled;
 
 import java.io.IOException;
+import kvstore.StoreOptions;
 import kvstore.repeat.Setting;
 import kvstore.simple.check.StoreContract;
 import org.junit.jupiter.api.Test;
@@ -16,5 +17,11 @@ class SimpleLeveledCrashTest {
     @Test
     void powerCutWithoutFsyncLeavesAPrefixOfTheWrites() throws IOException {
         check.checkPowerCuts(false);
+    }
+
+    @Test
+    void powerCutWithPendingBackgroundWorkLosesNothing() throws IOException {
+        StoreContract.of(new SimpleLeveledFactory(StoreOptions.defaults(), _ -> {}), Setting.seed())
+                .checkPowerCuts();
     }
 }

@@ -19,8 +19,8 @@ final class TestTree {
     private final List<Table> tables = new ArrayList<>();
 
     Table add(int level, List<KeyValue> entries) throws IOException {
-        Table table = new Table(
-                tables.size(), level, CompressedTable.create(directory, tables.size(), EntryIterator.of(entries)));
+        Table table = Table.of(
+                tables.size(), level, create(directory, tables.size(), entries, new BlockCache(0)), Bloom.BITS_PER_KEY);
         tables.add(table);
         return table;
     }
@@ -30,6 +30,20 @@ final class TestTree {
         byte[] incompressible = new byte[850];
         new Random(1).nextBytes(incompressible);
         return add(level, List.of(new KeyValue(bytes(first), incompressible), tombstone(last)));
+    }
+
+    /** Adds a table with the keys a to z, and about {@code size} times 1,000 bytes. */
+    Table addOfSize(int level, int size) throws IOException {
+        byte[] incompressible = new byte[size * 1000 - 100];
+        new Random(1).nextBytes(incompressible);
+        return add(level, List.of(new KeyValue(bytes("a"), incompressible), tombstone("z")));
+    }
+
+    /** Writes and opens a compressed table. */
+    static TableFile create(DataDirectory directory, long number, List<KeyValue> entries, BlockCache cache)
+            throws IOException {
+        CompressedTableWriter.publish(directory, number, EntryIterator.of(entries), true);
+        return TableFile.open(directory, number, cache);
     }
 
     Version version() {

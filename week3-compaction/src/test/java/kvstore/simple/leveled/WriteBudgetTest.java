@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import kvstore.CompactionStrategy;
 import kvstore.Durability;
+import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.Budget;
 import kvstore.repeat.Setting;
@@ -25,7 +27,10 @@ class WriteBudgetTest {
     /** The most tables that a get may have to search. Without this limit, the best policy would never compact. */
     private static final int MAX_SEARCHED_TABLES = 10;
 
-    private final StoreContract check = StoreContract.of(new SimpleLeveledFactory(), Setting.seed());
+    private static final SimpleLeveledFactory TIERED =
+            new SimpleLeveledFactory(StoreOptions.defaults().withCompaction(CompactionStrategy.TIERED), null);
+
+    private final StoreContract check = StoreContract.of(TIERED, Setting.seed());
 
     @Test
     void readsMatchTheModel() throws IOException {
@@ -42,8 +47,8 @@ class WriteBudgetTest {
         for (WriteWorkload workload : WriteWorkload.values()) {
             SimulatedDisk disk = new SimulatedDisk();
             MergeTrace trace = new MergeTrace(disk);
-            try (ManagedStore store = ManagedStore.open(
-                    new SimpleLeveledFactory(), DATA, trace, WriteWorkload.MEMTABLE_BYTES, Durability.OS)) {
+            try (ManagedStore store =
+                    ManagedStore.open(TIERED, DATA, trace, WriteWorkload.MEMTABLE_BYTES, Durability.OS)) {
                 double measured = run(workload, disk, trace, store);
 
                 new Budget(workload.unit(), workload.limit(), workload.tuned(), "tuned store (tiered)")

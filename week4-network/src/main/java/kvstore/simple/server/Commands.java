@@ -13,8 +13,10 @@ import kvstore.WriteBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes commands on a store. One lock makes each command atomic, including the read and the write of {@code INCR}.
- * Keys that start with a zero byte are hidden from clients, so that a replica can keep its own state in the same store.
+ * Executes commands on a store. One lock makes each change atomic, including the read and the write of {@code INCR}. A
+ * read is a single get or scan, so it needs no lock, and never waits for the fsync of a write.
+ *
+ * <p>Keys that start with a zero byte are hidden from clients, so that a replica can keep its own state in the same store.
  */
 public final class Commands implements Handler {
     public static final int MAX_RANGE_KEYS = 100;
@@ -46,7 +48,16 @@ public final class Commands implements Handler {
     }
 
     @Override
-    public synchronized Reply handle(Command command) throws IOException {
+    public Reply handle(Command command) throws IOException {
+        if (command.isRead()) {
+            return execute(command);
+        }
+        synchronized (this) {
+            return execute(command);
+        }
+    }
+
+    private Reply execute(Command command) throws IOException {
         return switch (command.name()) {
             case "PING" -> new Reply.Status("PONG");
             case "GET" -> get(command);

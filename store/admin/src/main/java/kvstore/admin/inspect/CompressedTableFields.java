@@ -30,7 +30,8 @@ import kvstore.io.ReadFile;
  */
 final class CompressedTableFields {
     private static final int MAGIC = 0x5A54564B;
-    private static final int VERSION = 1;
+    private static final int DEFLATED = 1;
+    private static final int UNCOMPRESSED = 2;
     private static final int CHECKSUM_BYTES = Integer.BYTES;
     private static final int FOOTER_CONTENT_BYTES = 20;
     private static final int FOOTER_BYTES = FOOTER_CONTENT_BYTES + CHECKSUM_BYTES + Integer.BYTES;
@@ -110,8 +111,8 @@ final class CompressedTableFields {
         long hashesOffset = footer.getLong();
         long indexOffset = footer.getLong();
         int version = footer.getInt();
-        if (version != VERSION) {
-            throw new UnsupportedFormatException(path, "compressed table format", version, VERSION);
+        if (version != DEFLATED && version != UNCOMPRESSED) {
+            throw new UnsupportedFormatException(path, "compressed table format", version, UNCOMPRESSED);
         }
         ByteBuffer index = contents(indexOffset, footerOffset - indexOffset - CHECKSUM_BYTES);
         List<Pointer> blocks = new ArrayList<>();
@@ -134,7 +135,7 @@ final class CompressedTableFields {
             throw corruption(indexOffset, "blocks that do not end where the hashes begin");
         }
         for (int i = 0; i < blocks.size(); i++) {
-            splitBlock(i, blocks.get(i));
+            splitBlock(i, blocks.get(i), version == DEFLATED);
         }
         splitter.part("hashes of the keys");
         check(hashesOffset, indexOffset - hashesOffset - CHECKSUM_BYTES);
@@ -143,11 +144,12 @@ final class CompressedTableFields {
         splitIndex(firstKeyLength, blocks);
     }
 
-    private void splitBlock(int number, Pointer block) throws IOException {
+    private void splitBlock(int number, Pointer block, boolean isDeflated) throws IOException {
         ByteBuffer plain = ByteBuffer.allocate(0);
         List<String> lines = new ArrayList<>();
-        try (InputStream in = new InflaterInputStream(
-                new ByteArrayInputStream(take(contents(block.offset(), block.length()), block.length())))) {
+        try (InputStream stored =
+                        new ByteArrayInputStream(take(contents(block.offset(), block.length()), block.length()));
+                InputStream in = isDeflated ? new InflaterInputStream(stored) : stored) {
             plain = ByteBuffer.wrap(in.readAllBytes()).order(ByteOrder.LITTLE_ENDIAN);
             while (plain.hasRemaining()) {
                 lines.add(nextEntry(plain));
@@ -155,11 +157,13 @@ final class CompressedTableFields {
         } catch (CorruptionException e) {
             splitter.damage(e);
         } catch (ZipException | EOFException | BufferUnderflowException _) {
-            splitter.damage(corruption(block.offset(), "a block that is not a zlib stream of entries"));
+            splitter.damage(corruption(
+                    block.offset(),
+                    "a block that is not a " + (isDeflated ? "zlib stream" : "series") + " of entries"));
         }
-        splitter.part("block " + number + ": " + block.length() + " bytes, "
-                + (lines.isEmpty() ? "unreadable" : plain.limit() + " uncompressed"));
-        splitter.field(block.length(), "zlib stream", FieldType.BYTES);
+        String size = isDeflated ? plain.limit() + " uncompressed" : "not compressed";
+        splitter.part("block " + number + ": " + block.length() + " bytes, " + (lines.isEmpty() ? "unreadable" : size));
+        splitter.field(block.length(), isDeflated ? "zlib stream" : "entries", FieldType.BYTES);
         for (String line : lines) {
             splitter.inside(line);
         }

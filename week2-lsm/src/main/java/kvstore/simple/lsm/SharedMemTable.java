@@ -1,0 +1,108 @@
+package kvstore.simple.lsm;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import kvstore.KeyRange;
+import kvstore.simple.Bytes;
+import kvstore.simple.EntryIterator;
+import kvstore.simple.KeyValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link MemTable} for one writer and many readers. Its lock is held only for work in memory, and never during disk
+ * I/O. It also makes each batch visible at once.
+ */
+final class SharedMemTable {
+    private final MemTable table = new MemTable();
+    private final Set<Snapshot> snapshots = new HashSet<>();
+    private long operations;
+
+    void put(KeyValue entry) {
+        putAll(List.of(entry));
+    }
+
+    synchronized void putAll(List<KeyValue> batch) {
+        for (KeyValue entry : batch) {
+            for (Snapshot snapshot : snapshots) {
+                snapshot.preserve(entry.key());
+            }
+            table.put(entry);
+            operations++;
+        }
+    }
+
+    /** Returns the key's entry, which may be a tombstone, or {@code null} if there is none. */
+    synchronized @Nullable KeyValue get(byte[] key) {
+        return table.get(key);
+    }
+
+    /** Only the writer may call this method. */
+    long bytes() {
+        return table.bytes();
+    }
+
+    synchronized long operations() {
+        return operations;
+    }
+
+    /** Iterates without the lock, so the memtable must no longer change. Includes tombstones. */
+    EntryIterator scan(byte[] from) {
+        return table.scan(from);
+    }
+
+    synchronized Snapshot snapshot(KeyRange range) {
+        Snapshot snapshot = new Snapshot(range);
+        snapshots.add(snapshot);
+        return snapshot;
+    }
+
+    /** A range of the memtable at one instant. It copies nothing, but remembers each entry that a write replaces. */
+    final class Snapshot implements AutoCloseable {
+        private final KeyRange range;
+
+        /** For each key that was written since: its entry at that instant, or empty if it had none. */
+        private final Map<byte[], Optional<KeyValue>> earlier = new TreeMap<>(Bytes::compare);
+
+        private Snapshot(KeyRange range) {
+            this.range = range;
+        }
+
+        private void preserve(byte[] key) {
+            if (range.contains(key)) {
+                earlier.computeIfAbsent(key, _ -> Optional.ofNullable(table.get(key)));
+            }
+        }
+
+        /** Iterates over the entries whose key is at least {@code from}, including tombstones. */
+        EntryIterator scan(byte[] from) {
+            synchronized (SharedMemTable.this) {
+                EntryIterator current = table.scan(from);
+                return () -> next(current);
+            }
+        }
+
+        private @Nullable KeyValue next(EntryIterator current) throws IOException {
+            synchronized (SharedMemTable.this) {
+                for (KeyValue entry = current.next(); entry != null; entry = current.next()) {
+                    Optional<KeyValue> visible = earlier.getOrDefault(entry.key(), Optional.of(entry));
+                    if (visible.isPresent()) {
+                        return visible.get();
+                    }
+                }
+                return null;
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (SharedMemTable.this) {
+                snapshots.remove(this);
+            }
+        }
+    }
+}
