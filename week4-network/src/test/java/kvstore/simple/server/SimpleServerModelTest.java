@@ -52,7 +52,6 @@ class SimpleServerModelTest {
         Commands commands = new Commands(SimpleCommandsTest.newStore());
         commands.handle(Command.of("SET", "fruit", "fig"));
         io.grpc.Server server = new GrpcService(commands).start(0);
-        // KvClient is not used here, because it contains exercises of the deeper track.
         ManagedChannel channel = ManagedChannelBuilder.forAddress("127.0.0.1", server.getPort())
                 .usePlaintext()
                 .build();
