@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.bench.compare.Contender;
+import kvstore.course.compare.engines.Contender;
 import kvstore.cli.command.EngineSettings;
 import kvstore.cli.command.Engines;
 import kvstore.cli.command.TuningFlags;

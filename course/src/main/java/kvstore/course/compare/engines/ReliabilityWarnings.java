@@ -1,0 +1,58 @@
+package kvstore.course.compare.engines;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Warnings about conditions that make a comparison's results unreliable. */
+final class ReliabilityWarnings {
+    static final int ENOUGH_RUNS = 3;
+
+    private static final double BUSY = 0.25;
+    private static final double SHORTEST_SECONDS = 0.002;
+
+    private ReliabilityWarnings() {}
+
+    /** Returns one line per warning, each with a suggested action. */
+    static List<String> of(ComparisonResult outcome) {
+        List<String> warnings = new ArrayList<>();
+        if (outcome.otherLoad() > BUSY) {
+            warnings.add("other programs used " + ReportLabels.percent(outcome.otherLoad())
+                    + " of the processors, which distorts the times. Wait until the machine is quiet.");
+        }
+        outcome.machine().ramDiskWarning().ifPresent(warnings::add);
+        java(outcome, warnings);
+        if (outcome.runs() < ENOUGH_RUNS) {
+            warnings.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
+                    + " too few to estimate how much the results vary: use --runs 3 or more.");
+        }
+        length(outcome, warnings);
+        return warnings;
+    }
+
+    private static void java(ComparisonResult outcome, List<String> warnings) {
+        if (outcome.done().stream().anyMatch(run -> run.found().assertions())) {
+            warnings.add("assertions were on, which makes everything slower: start Java without -ea"
+                    + " (KV_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS).");
+        }
+        outcome.done().stream()
+                .flatMap(run -> run.found().javaArguments().stream())
+                .filter(argument -> argument.equals("-Xint") || argument.startsWith("-XX:TieredStopAtLevel"))
+                .findFirst()
+                .ifPresent(argument ->
+                        warnings.add("the engines ran without Java's optimising compiler: start Java without "
+                                + argument + " (KV_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
+    }
+
+    private static void length(ComparisonResult outcome, List<String> warnings) {
+        List<String> brief = outcome.metrics().stream()
+                .filter(metric -> !ReportLabels.workload(metric).isReadOnly())
+                .filter(metric -> outcome.names().stream()
+                        .flatMap(name -> outcome.phases(name, metric).stream())
+                        .anyMatch(phase -> phase.operations() / phase.perSecond() < SHORTEST_SECONDS))
+                .toList();
+        if (!brief.isEmpty()) {
+            warnings.add(
+                    ReportLabels.list(brief) + " took less than 2 ms, too short to measure reliably: raise --num.");
+        }
+    }
+}
