@@ -18,8 +18,8 @@ import kvstore.watch.StoreListener;
  */
 final class LiveEvents implements StoreListener {
     private static final int KEPT = 200;
-    private static final String FLUSH = "flush";
-    private static final String COMPACTION = "compaction";
+    static final String FLUSH = "flush";
+    static final String COMPACTION = "compaction";
     private static final String NEW_LOG = "new log";
 
     private static final String TROUBLE = "trouble";
@@ -50,6 +50,11 @@ final class LiveEvents implements StoreListener {
     /** Adds a change of the files of an engine that is observed at the disk. */
     synchronized void filesChanged(String text) {
         remember("files", text);
+    }
+
+    /** Adds an event that the store does not report itself. */
+    synchronized void add(String kind, String text) {
+        remember(kind, text);
     }
 
     /** Adds a message that is not a store event to the event list. */

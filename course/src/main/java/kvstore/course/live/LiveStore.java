@@ -20,6 +20,8 @@ import kvstore.cli.command.Engines;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.terminal.Failures;
 import kvstore.io.Closing;
+import kvstore.watch.StorePicture;
+import org.jspecify.annotations.Nullable;
 
 /** An open store with its workload player and event history. May be observed from any thread. */
 final class LiveStore implements Closeable {
@@ -34,6 +36,10 @@ final class LiveStore implements Closeable {
     private final KeyValueStore store;
     private final LiveEvents happenings;
     private final WorkloadPlayer player;
+
+    /** Guarded by its own lock. Present for the trees of weeks 2 and 3, whose background threads report nothing. */
+    private final @Nullable TableChanges tables;
+
     private final ThroughputWindow rate = new ThroughputWindow();
     private final ExecutorService chores =
             new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_CHORES), task -> {
@@ -46,6 +52,7 @@ final class LiveStore implements Closeable {
         this.directory = directory;
         this.store = store;
         this.happenings = happenings;
+        this.tables = isWeeksTree(plan.engine()) ? new TableChanges(happenings, store.picture()) : null;
         this.about = new StoreDescription(
                 Engines.label(plan.engine()),
                 plan.engine().description(),
@@ -70,7 +77,8 @@ final class LiveStore implements Closeable {
         LiveEvents happenings = new LiveEvents();
         try {
             StoreOptions options = plan.options().withListener(happenings);
-            StorageEngine engine = Engines.observed(plan.engine(), happenings::filesChanged);
+            StorageEngine engine =
+                    Engines.observed(plan.engine(), isWeeksTree(plan.engine()) ? _ -> {} : happenings::filesChanged);
             KeyValueStore store = mayWrite(plan, directory)
                     ? engine.open(directory.path(), options)
                     : engine.openReadOnly(directory.path(), options);
@@ -82,6 +90,10 @@ final class LiveStore implements Closeable {
             Closing.after(e, directory);
             throw e;
         }
+    }
+
+    private static boolean isWeeksTree(StorageEngine engine) {
+        return Engines.isSimple(engine) && !Engines.isOwnDesign(engine.name()) && engine.week() >= 2;
     }
 
     private static boolean mayWrite(LivePlan plan, StoreDirectory directory) {
@@ -127,7 +139,35 @@ final class LiveStore implements Closeable {
 
     /** Schedules a memtable flush in the background. */
     void flush() throws BusyException {
-        chore("flush", store::flush);
+        chore("flush", () -> {
+            long before = happenings.count();
+            store.flush();
+            StorePicture picture = picture();
+            if (happenings.count() == before) {
+                happenings.add(LiveEvents.FLUSH, "flush: " + whyNoTable(picture));
+            }
+        });
+    }
+
+    private static String whyNoTable(StorePicture picture) {
+        if (picture.memtables().isEmpty()) {
+            return "no file was created or deleted";
+        }
+        return picture.memtables().getFirst().limitBytes() == 0
+                ? "the log was fsynced; this engine has no tables"
+                : "the memtable was empty, so no table was written";
+    }
+
+    /** Returns the store's picture, and adds the events that it reveals. */
+    private StorePicture picture() {
+        if (tables == null) {
+            return store.picture();
+        }
+        synchronized (tables) {
+            StorePicture picture = store.picture();
+            tables.update(picture);
+            return picture;
+        }
     }
 
     /** Schedules a full compaction in the background. */
@@ -135,6 +175,7 @@ final class LiveStore implements Closeable {
         chore("compaction", () -> {
             long before = happenings.count();
             store.compact(KeyRange.all());
+            picture();
             if (happenings.count() == before) {
                 note("compaction: there is nothing to merge");
             }
@@ -189,7 +230,7 @@ final class LiveStore implements Closeable {
         return new LiveState(
                 version,
                 about,
-                store.picture(),
+                picture(),
                 playing,
                 rate.samples(),
                 happenings.inProgress(),

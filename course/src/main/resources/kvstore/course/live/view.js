@@ -63,7 +63,7 @@ function showAbout() {
   $('hint').textContent = state.mayWrite
     ? state.workload + ' ' + descriptions[state.workload] + '; ' + descriptions[state.pace] + '.'
     : 'This store was there before. To have a workload write to it, start again with --write.';
-  if (state.stopped) say('Stopped: ' + state.stopped + '.');
+  $('stopped').textContent = state.stopped ? 'Stopped: ' + state.stopped + '.' : '';
 }
 
 function showRate() {
@@ -208,7 +208,11 @@ function showSteps(list, operation) {
 }
 
 function showLast() {
-  if (!state.last) return;
+  if (!state.last) {
+    $('last-result').textContent = NO_OPERATION;
+    $('last').replaceChildren();
+    return;
+  }
   $('last-result').textContent = state.last.operation + ' ' + state.last.subject + ': ' + state.last.result
     + ', ' + (state.last.nanos / 1000).toFixed(1) + ' µs';
   showSteps($('last'), state.last);
@@ -244,6 +248,10 @@ async function lookUp(event) {
         : step.step === 'block' || step.step === 'index' ? 'asked' : 'skipped';
       path.set(step.where, look);
     }
+    // The weeks' engines are observed at the disk. A get stops at the table that has the key, so that is the last one read.
+    const read = operation.steps.filter(step => step.kind === 'table');
+    const end = operation.steps.at(-1);
+    if (read.length > 0 && end.where === 'engine' && end.outcome === 'found') path.set(read.at(-1).where, 'found');
     pathUntil = Date.now() + 10000;
     if (state) showTables();
   } catch (e) {
@@ -254,14 +262,7 @@ async function lookUp(event) {
 function forgetStore() {
   seen = null;
   path = null;
-  for (const id of ['path-result', 'path', 'last', 'events']) $(id).replaceChildren();
-  $('last-result').textContent = NO_OPERATION;
-}
-
-function flush() {
-  const isEmpty = isDescribed() && !isMap() && state.memtables.every(memtable => memtable.entries === 0);
-  control('flush');
-  if (isEmpty) say('The memtable is empty, so a flush writes no table. Press Step or Play first.');
+  for (const id of ['path-result', 'path', 'events', 'message']) $(id).replaceChildren();
 }
 
 function show(next) {
@@ -296,8 +297,7 @@ async function begin() {
   $('workload').onchange = () => control('workload', $('workload').value);
   $('pace').onchange = () => control('pace', $('pace').value);
   $('play').onclick = () => control(state && state.playing ? 'pause' : 'play');
-  for (const id of ['step', 'compact']) $(id).onclick = () => control(id);
-  $('flush').onclick = flush;
+  for (const id of ['step', 'flush', 'compact']) $(id).onclick = () => control(id);
   $('lookup').onsubmit = lookUp;
   const keys = {p: 'play', s: 'step', f: 'flush', c: 'compact'};
   document.onkeydown = event => {

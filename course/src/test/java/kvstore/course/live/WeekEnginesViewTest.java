@@ -21,7 +21,7 @@ class WeekEnginesViewTest {
             assertThat(StateJson.choices(session.engines())).contains("{\"id\":\"" + engine + "\"");
             assertThat(state.happenings().getFirst().text())
                     .startsWith("flush: ")
-                    .contains("replaced wal.log");
+                    .contains(engine.equals("week1") ? "replaced wal.log" : "wrote sstable_0");
         }
     }
 
