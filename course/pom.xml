@@ -151,6 +151,10 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+    </dependency>
+    <dependency>
       <groupId>kvstore</groupId>
       <artifactId>week1-wal</artifactId>
       <version>${project.version}</version>

@@ -5,6 +5,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kvstore.Cursor;
+import kvstore.Durability;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
+import kvstore.StoreOptions;
+import kvstore.net.KvServer;
+import kvstore.net.ServedStore;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +33,7 @@ class CompareIT {
         String shown = onTerminal("LC_ALL=C.UTF-8", COMPARE + "40");
 
         assertThat(shown).contains("warm-up: map").containsPattern("run \\d+: map");
-        assertThat(lastLines(shown)).contains("put 500 keys", "correct").doesNotContain(": map");
+        assertThat(lastLines(shown)).contains("put, ", "correct").doesNotContain(": map");
         assertThat(shown)
                 .as("the terminal is asked nothing, so what is typed meanwhile stays for the next command")
                 .doesNotContain("\u001b[c");
@@ -62,6 +70,34 @@ class CompareIT {
         assertThat(temporary).isEmptyDirectory();
     }
 
+    @Test
+    void ctrlCPrintsTheRunsSoFarAndRemovesOnlyItsOwnRemoteKeys() throws Exception {
+        assumeTrue(PseudoTerminal.isThere());
+        try (KeyValueStore store = StorageEngine.named("map")
+                        .open(
+                                directory.resolve("served"),
+                                StoreOptions.defaults().withDurability(Durability.OS));
+                ServedStore served = new ServedStore(store, "map");
+                KvServer server = KvServer.start(served, "127.0.0.1", 0);
+                PseudoTerminal terminal = PseudoTerminal.start(
+                        new KvProcess(directory), "--connect " + server.address() + " " + COMPARE + "100")) {
+            terminal.await("write amplification");
+            store.put(new byte[] {1}, new byte[] {1});
+            terminal.await("run 2");
+
+            terminal.press("\u0003");
+
+            terminal.await("MEDIAN of");
+            terminal.await("interrupted after");
+            assertThat(terminal.awaitEnd()).isEqualTo(130);
+            try (Cursor left = store.scan(KeyRange.all())) {
+                assertThat(left.next()).isTrue();
+                assertThat(left.key()).containsExactly(1);
+                assertThat(left.next()).isFalse();
+            }
+        }
+    }
+
     private String onTerminal(String setting, String command) throws Exception {
         assumeTrue(PseudoTerminal.isThere());
         KvProcess.Ended ended = new KvProcess(directory)
@@ -73,6 +109,6 @@ class CompareIT {
 
     /** Returns the output that remains after the progress line is erased: everything after the last carriage return. */
     private static String lastLines(String shown) {
-        return shown.substring(shown.lastIndexOf("Workload:"));
+        return shown.substring(shown.lastIndexOf("MEDIAN"));
     }
 }

@@ -266,7 +266,7 @@ class OneShotIT {
                         "out.html");
 
         assertThat(ended.status()).as(ended.err()).isZero();
-        assertThat(ended.out()).contains("ycsb-a, ", "Results of week1, week2 and week3 were correct");
+        assertThat(ended.out()).contains("ycsb-a, ", "week3 against week2", "All results were correct");
         assertThat(directory.resolve("out.html")).content().contains("ycsb-a", "</html>");
         assertThat(temporary).isEmptyDirectory();
     }

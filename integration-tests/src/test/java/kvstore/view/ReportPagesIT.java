@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class ReportPagesIT {
         pages = temporary;
         kv(
                 "compare",
-                "--engines=map,leveled",
+                "--engines=week2,week3,week3:compression=none",
                 "--workloads=fillrandom,readrandom",
                 "--num=2000",
                 "--runs=1",
@@ -99,6 +100,34 @@ class ReportPagesIT {
         assertThat(browser.run(CUT_OFF).getAsString())
                 .as("text that a picture cuts off")
                 .isEmpty();
+    }
+
+    @Test
+    void comparisonShowsAllItsColumnsAndLegiblePlotsOnAPhone() throws IOException {
+        go("compare", 390);
+
+        assertThat(browser.run("document.querySelectorAll('details').forEach(e => e.open = true);"
+                                + " return [...document.querySelectorAll('th, td')]"
+                                + ".filter(e => e.getBoundingClientRect().right > document.body.getBoundingClientRect().right + 0.5)"
+                                + ".map(e => e.textContent).join()")
+                        .getAsString())
+                .as("cells that need scrolling")
+                .isEmpty();
+        assertThat(browser.run("return Math.min(...[...document.querySelectorAll('svg text')].map(e =>"
+                                + " parseFloat(getComputedStyle(e).fontSize) * e.getScreenCTM().a))")
+                        .getAsDouble())
+                .as("the smallest text of a plot, in pixels")
+                .isGreaterThanOrEqualTo(10);
+    }
+
+    @Test
+    void causeInAComparisonLinksItsChapter() throws IOException {
+        go("compare", 1280);
+
+        String link = browser.run("return [...document.links].find(e => e.textContent === 'chapter 3.2').href")
+                .getAsString();
+
+        assertThat(Path.of(URI.create(link))).isRegularFile();
     }
 
     /** The heat map shows the violations in its last columns, so those must not be cut off. */

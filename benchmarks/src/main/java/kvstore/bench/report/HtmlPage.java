@@ -18,16 +18,19 @@ public final class HtmlPage implements Page {
             svg { width: 100%; height: auto; } svg text { font: 11px system-ui, sans-serif; fill: var(--ink); }
             svg .label { text-anchor: end; } .own { fill: var(--own); } .other { fill: var(--other); }
             .spread { stroke: var(--ink); stroke-width: 1; } .axis { stroke: var(--soft); stroke-width: 1; }
-            .scroll { overflow-x: auto; } table { border-collapse: collapse; font-size: 0.875rem; margin: 0.4rem 0; }
+            .scroll { overflow-x: auto; background: linear-gradient(to left, var(--paper) 40%, transparent) right / 3rem 100% no-repeat local,
+                      linear-gradient(to left, var(--soft), transparent) right / 0.8rem 100% no-repeat scroll; }
+            table { border-collapse: collapse; font-size: 0.875rem; margin: 0.4rem 0; }
             th, td { padding: 0.15rem 0.7rem 0.15rem 0; text-align: right; white-space: nowrap; }
             th:first-child, td:first-child { text-align: left; } thead th { border-bottom: 1px solid var(--soft); }
             polyline { fill: none; stroke-width: 2; } code { overflow-wrap: anywhere; }
-            summary { cursor: pointer; } svg.bars { min-width: 34rem; }
+            summary { cursor: pointer; } a { color: var(--own); }
+            @media (max-width: 30rem) { th, td { white-space: normal; padding-right: 0.4rem; } th { overflow-wrap: anywhere; } }
             .legend { display: flex; flex-wrap: wrap; gap: 0.2rem 1.2rem; margin: 0.5rem 0; }
             .legend svg { width: 40px; height: 10px; vertical-align: middle; }
             """;
 
-    private static final Pattern MARKED = Pattern.compile("`([^`]*)`|\\*\\*(.+?)\\*\\*");
+    private static final Pattern MARKED = Pattern.compile("`([^`]*)`|\\*\\*(.+?)\\*\\*|\\[([^]]+)]\\(([^) ]+)\\)");
 
     private final StringBuilder page = new StringBuilder();
 
@@ -106,6 +109,8 @@ public final class HtmlPage implements Page {
 
     private static String inline(String text) {
         return MARKED.matcher(Html.escape(text))
-                .replaceAll(found -> found.group(1) != null ? "<code>$1</code>" : "<b>$2</b>");
+                .replaceAll(found -> found.group(1) != null
+                        ? "<code>$1</code>"
+                        : found.group(2) != null ? "<b>$2</b>" : "<a href=\"$4\">$3</a>");
     }
 }

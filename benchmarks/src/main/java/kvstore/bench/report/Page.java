@@ -2,7 +2,7 @@ package kvstore.bench.report;
 
 import java.util.List;
 
-/** Builder of a report in Markdown or HTML. Text may contain {@code `code`} and {@code **bold**} markup. */
+/** Builder of a report in Markdown or HTML. Text may contain {@code `code`}, {@code **bold**} and {@code [links](url)}. */
 public interface Page {
     void heading(String text);
 

@@ -59,10 +59,10 @@ public final class Sample {
     }
 
     /**
-     * Returns the distance from the median to the farther end of its distribution-free confidence interval. That omits as
-     * many extreme values as leave a confidence of 90 %. Below five values even their whole range has less.
+     * Returns the values within the median's distribution-free confidence interval. That omits as many extreme values as
+     * leave a confidence of 90 %. Below five values even their whole range has less.
      */
-    public double error() {
+    public Sample interval() {
         int count = sorted.length;
         int omitted = 0;
         double probability = Math.pow(0.5, count);
@@ -72,8 +72,13 @@ public final class Sample {
             tail += probability;
             omitted = tail <= 0.05 ? below : omitted;
         }
+        return new Sample(Arrays.copyOfRange(sorted, omitted, count - omitted));
+    }
+
+    /** Returns the distance from the median to the farther end of its {@link #interval}. */
+    public double error() {
         double median = median().orElseThrow();
-        return Math.max(median - sorted[omitted], sorted[count - 1 - omitted] - median);
+        return Math.max(median - interval().min(), interval().max() - median);
     }
 
     /** Returns half the difference between maximum and minimum, or 0 for a single value. */

@@ -6,14 +6,24 @@ package kvstore.bench.workload;
  */
 sealed class KeyModel permits ReferenceModel {
     final Keys keys;
-    final Values values;
+    final DataSet data;
+    private final Values values;
     private final int loaded;
     private final int threads;
     private final int[] nextTurns;
 
     KeyModel(Plan plan, Keys keys) {
+        this(plan, keys, plan.values());
+    }
+
+    private KeyModel(Plan plan, Keys keys, Values values) {
+        this(plan, keys, values, new GeneratedData(values, plan.valueBytes()));
+    }
+
+    KeyModel(Plan plan, Keys keys, Values values, DataSet data) {
         this.keys = keys;
-        this.values = plan.values();
+        this.values = values;
+        this.data = data;
         this.loaded = Math.toIntExact(plan.count());
         this.threads = plan.threads();
         this.nextTurns = new int[threads];
@@ -40,7 +50,7 @@ sealed class KeyModel permits ReferenceModel {
 
     /** Prepares a get of an absent key that sorts right after the given entry. */
     final void getMissing(Operation step, int item) {
-        Keys.missingAfter(keys.permuted(item), step.key);
+        step.key = data.keyAfter(keys.permuted(item), step.key);
         step.kind = Operation.Kind.GET;
         step.item = -1;
     }
@@ -85,9 +95,9 @@ sealed class KeyModel permits ReferenceModel {
     /** Entries beyond the key set sort between its keys. */
     final void select(Operation step, Operation.Kind kind, int item) {
         if (item < keys.count()) {
-            keys.shuffled(item, step.key);
+            step.key = data.key(keys.permuted(item), step.key);
         } else {
-            Keys.missingAfter(keys.permuted(item - keys.count()), step.key);
+            step.key = data.keyAfter(keys.permuted(item - keys.count()), step.key);
         }
         step.kind = kind;
         step.item = item;

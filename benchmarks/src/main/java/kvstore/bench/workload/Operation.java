@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One benchmark operation. A {@link KeyModel} prepares it beforehand and checks its result afterwards; only
- * {@link #run} is timed. Its arrays are reused.
+ * {@link #run} is timed. Its arrays are reused, or are those of a {@link DataSet}.
  */
 final class Operation {
     /** The operation type. */
@@ -24,8 +24,8 @@ final class Operation {
         SCAN
     }
 
-    final byte[] key = new byte[Keys.BYTES];
-    final byte[] value;
+    byte[] key = new byte[Keys.BYTES];
+    byte[] value;
     Kind kind = Kind.GET;
 
     /** The entry number, or -1 for a key that is never written. */
@@ -77,10 +77,7 @@ final class Operation {
                 answer = store.get(key);
                 store.put(key, value);
             }
-            case SCAN -> {
-                found.clear();
-                store.scan(key, limit, collector);
-            }
+            case SCAN -> store.scan(key, limit, collector);
         }
     }
 }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReferenceModel extends KeyModel {
     private static final int SAMPLED_GETS = 1_000;
 
-    private final int valueBytes;
     private final AtomicIntegerArray begun;
     private final AtomicIntegerArray done;
 
@@ -28,22 +27,24 @@ public final class ReferenceModel extends KeyModel {
      * @param inserted the maximum number of entries inserted after the initial fill
      */
     public ReferenceModel(Plan plan, int inserted) {
-        super(plan, new Keys(plan.count() + inserted, plan.seed()));
-        this.valueBytes = plan.valueBytes();
+        this(plan, inserted, DataSet.generated(plan));
+    }
+
+    /** @param data has a key for each entry of the plan, and for each inserted one */
+    public ReferenceModel(Plan plan, int inserted, DataSet data) {
+        super(plan, new Keys(plan.count() + inserted, plan.seed()), plan.values(), data);
         this.begun = new AtomicIntegerArray((int) keys.count());
         this.done = new AtomicIntegerArray((int) keys.count());
     }
 
     /** Returns the key of an entry. */
     public byte[] keyOf(int item) {
-        return Keys.inOrder(keys.permuted(item));
+        return data.key(keys.permuted(item), new byte[Keys.BYTES]);
     }
 
     /** Returns an absent key that sorts right after an entry. */
     public byte[] keyAfter(int item) {
-        byte[] key = new byte[Keys.BYTES];
-        Keys.missingAfter(keys.permuted(item), key);
-        return key;
+        return data.keyAfter(keys.permuted(item), new byte[Keys.BYTES]);
     }
 
     @Override
@@ -60,7 +61,7 @@ public final class ReferenceModel extends KeyModel {
     @Override
     void put(Operation step, int item) {
         write(step, item, Operation.Kind.PUT, Math.abs(begun.get(item)) + 1);
-        values.fill(valueOf(item, step.after), step.value);
+        step.value = data.value(keys.permuted(item), step.after, step.value);
     }
 
     @Override
@@ -101,7 +102,7 @@ public final class ReferenceModel extends KeyModel {
             return from <= 0 || to < 0;
         }
         for (int state = Math.max(1, Math.abs(from)); state <= to; state++) {
-            if (values.isAt(valueOf(item, state), answer)) {
+            if (data.isValue(keys.permuted(item), state, answer)) {
                 return true;
             }
         }
@@ -115,9 +116,8 @@ public final class ReferenceModel extends KeyModel {
         for (long position = keys.permuted(step.item); position < keys.count() && at < step.limit; position++) {
             int item = (int) keys.turnOf(position);
             int state = begun.get(item);
-            Keys.inOrder(position, expected);
-            if (at < entries && Arrays.equals(expected, step.found.get(2 * at))) {
-                if (state <= 0 || !values.isAt(valueOf(item, state), step.found.get(2 * at + 1))) {
+            if (at < entries && Arrays.equals(data.key(position, expected), step.found.get(2 * at))) {
+                if (state <= 0 || !data.isValue(position, state, step.found.get(2 * at + 1))) {
                     return false;
                 }
                 at++;
@@ -126,10 +126,6 @@ public final class ReferenceModel extends KeyModel {
             }
         }
         return at == entries;
-    }
-
-    private static long valueOf(int item, int state) {
-        return (long) state << 32 | item;
     }
 
     long liveEntries() {
@@ -141,7 +137,11 @@ public final class ReferenceModel extends KeyModel {
     }
 
     public long liveBytes() {
-        return liveEntries() * (Keys.BYTES + valueBytes);
+        long bytes = 0;
+        for (int item = 0; item < done.length(); item++) {
+            bytes += done.get(item) > 0 ? data.bytes(keys.permuted(item), done.get(item)) : 0;
+        }
+        return bytes;
     }
 
     /** Checks a sample of gets and a full scan. Returns the number of missing, wrong, misordered or extra entries. */
@@ -151,11 +151,9 @@ public final class ReferenceModel extends KeyModel {
 
     private long wrongGets(Subject store) throws IOException {
         long wrong = 0;
-        byte[] key = new byte[Keys.BYTES];
         int stride = Math.max(1, done.length() / SAMPLED_GETS);
         for (int item = 0; item < done.length(); item += stride) {
-            keys.shuffled(item, key);
-            wrong += isAnswer(item, store.get(key), done.get(item), done.get(item)) ? 0 : 1;
+            wrong += isAnswer(item, store.get(keyOf(item)), done.get(item), done.get(item)) ? 0 : 1;
         }
         return wrong;
     }
@@ -176,15 +174,16 @@ public final class ReferenceModel extends KeyModel {
         @Override
         public void accept(byte[] key, byte[] value) {
             for (; position < keys.count(); position++) {
-                Keys.inOrder(position, expected);
-                if (Arrays.compareUnsigned(expected, key) >= 0) {
+                if (Arrays.compareUnsigned(data.key(position, expected), key) >= 0) {
                     break;
                 }
             }
-            int item = position < keys.count() && Arrays.equals(expected, key) ? itemAt(position++) : -1;
+            int item = position < keys.count() && Arrays.equals(data.key(position, expected), key)
+                    ? itemAt(position++)
+                    : -1;
             boolean live = item >= 0 && done.get(item) > 0;
             found += live ? 1 : 0;
-            wrong += live && values.isAt(valueOf(item, done.get(item)), value) ? 0 : 1;
+            wrong += live && data.isValue(position - 1, done.get(item), value) ? 0 : 1;
         }
     }
 }

@@ -95,6 +95,7 @@ final class ThreadRun {
         }
         for (int i = 0; i < count; i++) {
             wrong += model.isRight(steps[i]) ? 0 : 1;
+            steps[i].found.clear(); // or the results would count as the store's heap until this thread has exited
             putBytes += steps[i].putBytes();
             writes += steps[i].putBytes() > 0 ? 1 : 0;
         }

@@ -17,7 +17,8 @@ class EstimateTest {
                 "12.01 12.345 12.5|12.3 ±0.4",
                 "0.2 0.3123 0.4|0.31 ±0.12",
                 "123456 123457 123458|123,000 ±1,000",
-                "2 3 90|3 ±87",
+                "2 3 90|2–90",
+                "312 800 4050|310–4,100",
                 "0 0 0|0",
                 "1234.5|1,200 ±?"
             })
@@ -39,9 +40,9 @@ class EstimateTest {
 
     @Test
     void ratioIsThatOfThePrintedValues() {
-        assertThat(estimate("6 9.4 12").times(estimate("1 2.6 6")))
-                .as("9 by 3, not 9.4 by 2.6")
-                .hasValue("3×");
+        assertThat(estimate("30 36.4 42").times(estimate("6 9.4 12")))
+                .as("36 by 9, not 36.4 by 9.4")
+                .hasValue("4×");
         assertThat(Estimate.exact(1).times(Estimate.exact(0.004))).isEmpty();
     }
 

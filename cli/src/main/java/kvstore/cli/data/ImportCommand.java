@@ -57,8 +57,25 @@ public final class ImportCommand extends Subcommand {
     @Mixin
     ImportFlags flags = new ImportFlags();
 
+    private Sink sink = this::write;
+
+    /** Receives the entries of a file, and its size in bytes if that is known. */
+    @FunctionalInterface
+    public interface Sink {
+        void accept(EntrySource entries, OptionalLong size) throws IOException;
+    }
+
     public ImportCommand(CommandContext context) {
         super(context);
+    }
+
+    /** Reads a file exactly as the command does, but opens no store. */
+    public static void read(CommandContext context, String file, ImportFlags flags, Sink sink) throws IOException {
+        ImportCommand command = new ImportCommand(context);
+        command.file = file;
+        command.flags = flags;
+        command.sink = sink;
+        command.call();
     }
 
     @Override
@@ -97,7 +114,7 @@ public final class ImportCommand extends Subcommand {
                 return;
             }
             channel.position(0);
-            write(flags.entries(new TextFile(in, isGzip, encoding)), OptionalLong.of(channel.size()));
+            sink.accept(flags.entries(new TextFile(in, isGzip, encoding)), OptionalLong.of(channel.size()));
         }
     }
 
@@ -107,7 +124,7 @@ public final class ImportCommand extends Subcommand {
      */
     private void importPipe(TextFile pipe) throws IOException {
         if (!flags.isTable(pipe)) {
-            write(PrefetchedSource.of(flags.entries(pipe)), OptionalLong.empty());
+            sink.accept(PrefetchedSource.of(flags.entries(pipe)), OptionalLong.empty());
             return;
         }
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {

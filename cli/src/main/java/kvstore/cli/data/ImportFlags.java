@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The input format options of {@code kv import}. */
-final class ImportFlags {
+public final class ImportFlags {
     private static final List<String> FORMATS = List.of("lines", "csv", "tsv");
 
     @Option(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import kvstore.bench.StoreLocation;
 import kvstore.bench.process.AtExit;
@@ -19,7 +20,6 @@ import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Program;
 import kvstore.course.learn.StudentCode;
 import kvstore.course.learn.Week;
-import kvstore.course.page.ReportFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -32,6 +32,12 @@ public final class DistributedComparison {
     private final List<Week> weeks;
 
     private record Report(int keys, int valueBytes, int clients, List<WeekResult> weeks) {}
+
+    /** The destination of one of the outputs. */
+    @FunctionalInterface
+    public interface Printer {
+        void print(String text) throws IOException;
+    }
 
     /** Rejects the names and options that do not belong in such a comparison. */
     public DistributedComparison(CommandContext context, List<String> names, ParseResult commandLine) {
@@ -83,14 +89,15 @@ public final class DistributedComparison {
      * @param in the parent of the temporary files; {@code null} for the default
      * @param json receives all measurements
      */
-    public int run(@Nullable Path in, @Nullable Path json) throws IOException, InterruptedException {
+    public int run(@Nullable Path in, Printer tables, Printer json) throws IOException, InterruptedException {
         Path parent = StoreLocation.choose(in, context.environment().variable("TMPDIR"));
-        List<WeekResult> results = new ArrayList<>();
+        List<WeekResult> results = new CopyOnWriteArrayList<>();
         try (ScratchDirectory scratch = ScratchDirectory.in(parent.toAbsolutePath(), "compare")) {
             scratch.removeLeftOvers("a comparison", note -> context.note("kv: " + note));
             Map<Week, Program> programs = compile(scratch.path());
-            try (ProgressDisplay progress =
-                    ProgressDisplay.ofSteps(context, "compare", (long) weeks.size() * Experiment.STEPS)) {
+            try (Closeable _ = AtExit.closing(() -> print(List.copyOf(results), tables, json)); // also after Ctrl-C
+                    ProgressDisplay progress =
+                            ProgressDisplay.ofSteps(context, "compare", (long) weeks.size() * Experiment.STEPS)) {
                 for (Map.Entry<Week, Program> week : programs.entrySet()) {
                     long[] step = {(long) results.size() * Experiment.STEPS};
                     Consumer<String> steps = next -> progress.at(step[0]++, week.getKey() + ": " + next);
@@ -98,19 +105,21 @@ public final class DistributedComparison {
                 }
             }
         }
-        context.out().print(ResultTable.of(results, context.flags().style()::text));
-        context.out().flush();
-        results.forEach(week -> week.problems.forEach(problem -> context.note("kv: " + week.name + ": " + problem)));
-        if (json != null) {
-            new ReportFile("--json", json)
-                    .write(Json.write(new Report(Experiment.KEYS, Ledger.VALUE_BYTES, Experiment.CLIENTS, results)));
-        }
         List<WeekResult> wrong = results.stream().filter(WeekResult::isWrong).toList();
         wrong.forEach(week -> context.note("kv: " + week.name + " lost acknowledged writes with all disks intact"));
         if (!wrong.isEmpty()) {
             return ExitStatus.DAMAGED;
         }
         return results.stream().allMatch(week -> week.diskLost != null) ? ExitStatus.DONE : ExitStatus.IO_ERROR;
+    }
+
+    private void print(List<WeekResult> results, Printer tables, Printer json) throws IOException {
+        if (results.isEmpty()) {
+            return;
+        }
+        tables.print(ResultTable.of(results, context.flags().style()::text));
+        results.forEach(week -> week.problems.forEach(problem -> context.note("kv: " + week.name + ": " + problem)));
+        json.print(Json.write(new Report(Experiment.KEYS, Ledger.VALUE_BYTES, Experiment.CLIENTS, results)));
     }
 
     /** Compiles all copies first, so that a compile error costs no wait. Our code replaces a week that was skipped. */

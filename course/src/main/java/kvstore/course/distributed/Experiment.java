@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import kvstore.course.distributed.Ledger.Loss;
+import kvstore.course.learn.Week;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Reply;
 
@@ -21,8 +22,11 @@ final class Experiment {
     static final int ROUNDS = 5;
     static final int FAULT_ROUNDS = 3;
 
-    /** Five of the longest election timeouts. A store that rejects a write for this long needs an operator. */
+    /** A store without elections has no way to replace a dead process, so a longer wait would show nothing more. */
     static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Elections take under a second on an idle machine. This long a wait outlasts the pauses of a busy one. */
+    static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration ROUND = Duration.ofMillis(200);
     private static final int WARM_UP_ROUNDS = 3;
@@ -131,6 +135,11 @@ final class Experiment {
         }
     }
 
+    /** Returns how long a week's writes must fail before it counts as needing an operator. */
+    static Duration outageTimeout(Week week) {
+        return week.compareTo(Week.WEEK7) >= 0 ? FAILOVER_TIMEOUT : OUTAGE_TIMEOUT;
+    }
+
     /** Kills the leader of a shard, with or without its disk. Repeats that unless the store needs an operator. */
     private WeekResult.Fault fault(List<String> shard, boolean keepsDisk) throws IOException, InterruptedException {
         List<String> victims = new ArrayList<>();
@@ -139,7 +148,7 @@ final class Experiment {
         while (outages.size() < FAULT_ROUNDS) {
             servers.undoFault();
             try (Clients clients = clients(FAULT_CLIENTS, servers.fronts())) {
-                OptionalDouble outage = Outage.measure(ledger, clients, fault, OUTAGE_TIMEOUT);
+                OptionalDouble outage = Outage.measure(ledger, clients, fault, outageTimeout(servers.week()));
                 if (outage.isEmpty()) {
                     String operator = servers.repair();
                     Loss loss = check();

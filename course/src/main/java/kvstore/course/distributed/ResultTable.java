@@ -25,12 +25,14 @@ final class ResultTable {
             Values have %d bytes. Messages include requests, replies and heartbeats.
             Times: the median of %d rounds or %d faults, and the largest deviation from it.
             A lost write was acknowledged, but was absent or wrong when it was read back.
-            Needs an operator: a write failed for %d seconds. A dash: not measured.
+            Needs an operator: a write failed for %d seconds, or with elections for %d.
+            A dash: not measured.
             """,
             Ledger.VALUE_BYTES,
             Experiment.ROUNDS,
             Experiment.FAULT_ROUNDS,
-            Experiment.OUTAGE_TIMEOUT.toSeconds());
+            Experiment.OUTAGE_TIMEOUT.toSeconds(),
+            Experiment.FAILOVER_TIMEOUT.toSeconds());
 
     private final List<WeekResult> weeks;
     private final UnaryOperator<String> style;
@@ -47,7 +49,13 @@ final class ResultTable {
         weeks.stream()
                 .gather(Gatherers.windowFixed(WEEKS_PER_TABLE))
                 .forEach(some -> tables.append(new ResultTable(some, style).table()));
-        return tables + LEGEND;
+        tables.append(LEGEND);
+        for (int week = 1; week < weeks.size(); week++) {
+            new WeekTradeOff(weeks.get(week), weeks.get(week - 1))
+                    .lines()
+                    .forEach(line -> tables.append(style.apply(line)).append('\n'));
+        }
+        return tables.toString();
     }
 
     private String table() {

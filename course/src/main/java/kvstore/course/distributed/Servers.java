@@ -98,6 +98,10 @@ final class Servers implements Closeable {
         return directory.resolve("tmp");
     }
 
+    Week week() {
+        return week;
+    }
+
     List<List<String>> shards() {
         return shards;
     }

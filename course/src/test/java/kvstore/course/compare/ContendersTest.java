@@ -3,14 +3,18 @@ package kvstore.course.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 import kvstore.CompactionStrategy;
 import kvstore.Compression;
 import kvstore.StoreOptions;
 import kvstore.course.compare.engines.Contender;
+import kvstore.course.compare.engines.Lineup;
+import kvstore.course.compare.engines.Pair;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ContendersTest {
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemtableBytes(1 << 20);
@@ -20,7 +24,7 @@ class ContendersTest {
         Contender contender =
                 Contenders.parse("leveled:filter=0:compression=zstd:compaction=tiered:cache=4MB:memtable=8KB", OPTIONS);
 
-        assertThat(contender.engine().name()).isEqualTo("leveled");
+        assertThat(contender.target().label()).isEqualTo("leveled");
         assertThat(contender.options().tables().filterBitsPerKey()).isZero();
         assertThat(contender.options().tables().compression()).isEqualTo(Compression.ZSTD);
         assertThat(contender.options().compaction()).isEqualTo(CompactionStrategy.TIERED);
@@ -44,7 +48,9 @@ class ContendersTest {
         "leveled:filter=many, takes a number of bits",
         "leveled:filter=99, filterBitsPerKey=99",
         "leveled:compression=gzip, there is no compression 'gzip'",
-        "leveled:, has no setting ''"
+        "leveled:, has the form name=value",
+        "rocksdb:filter=0, rocksdb has no setting 'filter' here",
+        "rockdb, did you mean rocksdb"
     })
     void invalidSpecificationIsRejected(String text, String message) {
         assertThatThrownBy(() -> Contenders.parse(text, OPTIONS))
@@ -61,14 +67,36 @@ class ContendersTest {
     void settingThatAnEngineWouldIgnoreIsRefusedWithThoseThatHaveIt(String text, String message) {
         assertThatThrownBy(() -> Contenders.parse(text, OPTIONS))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(message);
+                .hasMessageStartingWith(message);
     }
 
-    /** The {@code map} engine uses the memtable size too, as the threshold for rewriting its log. */
-    @ParameterizedTest
-    @ValueSource(strings = {"map", "lsm", "leveled"})
-    void allEnginesHaveTheSizeOfAMemtable(String engine) {
-        assertThat(Contenders.parse(engine + ":memtable=2MB", OPTIONS).options().memtableBytes())
-                .isEqualTo(2 << 20);
+    @Test
+    void commasAndTheWeeksDirectoriesNameEnginesToo() {
+        assertThat(Contenders.names(List.of("week1,week2-lsm", "week3-compaction/:filter=0", "week7-raft")))
+                .containsExactly("week1", "week2", "week3:filter=0", "week7");
+    }
+
+    @Test
+    void eachStepOfWeek3ChangesOneSettingAndTheLastIsTheWholeEngine() throws IOException {
+        Lineup lineup = Contenders.steps(List.of("week3:filter=5"), OPTIONS, null);
+
+        assertThat(lineup.contenders().stream()
+                        .skip(1)
+                        .map(contender -> contender.name() + " "
+                                + String.join(
+                                        " ",
+                                        Stream.of("filter", "compaction", "compression", "cache")
+                                                .map(contender::valueOf)
+                                                .toList())))
+                .containsExactly(
+                        "+blocks 0 none none 0B",
+                        "+filter 5 none none 0B",
+                        "+leveled 5 leveled none 0B",
+                        "+tiered 5 tiered none 0B",
+                        "+compression 5 leveled deflate 0B",
+                        "+cache 5 leveled deflate 256MiB");
+        assertThat(lineup.steps())
+                .map(Pair::baseline)
+                .containsExactly("week2", "+blocks", "+filter", "+leveled", "+leveled", "+compression");
     }
 }

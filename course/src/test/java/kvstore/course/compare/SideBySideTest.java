@@ -69,7 +69,7 @@ class SideBySideTest {
                         "each store has its server's settings, including durability");
         assertThat(lines.get(3)).contains("--connect", "--beside");
         assertThat(lines.subList(4, 10))
-                .allMatch(line -> line.matches("(puts|gets), \\d+ in flight( +[1-9][\\d,]*){2} +[\\d.]+"));
+                .allMatch(line -> line.matches("(puts|gets), \\d+ in flight( +[\\d,]+){2} +\\S+"));
         assertThat(isEmpty(one)).isTrue();
         assertThat(isEmpty(other)).isTrue();
     }

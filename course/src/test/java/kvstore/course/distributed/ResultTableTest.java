@@ -59,7 +59,9 @@ class ResultTableTest {
         String table = ResultTable.of(Collections.nCopies(7, measured("my-week10")), Style.PLAIN::text);
 
         assertThat(table.lines()).allMatch(line -> line.matches("[ -~]{0,80}"));
-        assertThat(table.split("my-week10", -1)).hasSize(8);
+        assertThat(table.substring(0, table.indexOf("Values have")).split("my-week10", -1))
+                .hasSize(8);
+        assertThat(table.lines()).filteredOn(line -> line.contains(" against ")).hasSize(6);
     }
 
     @Test

@@ -138,8 +138,8 @@ class OwnDesignTest {
                 .as(run::errors)
                 .isZero();
         assertThat(run.output())
-                .contains("Results of own-map, my-week1 and week1 were correct", "own-map against week1")
-                .containsPattern("bytes written per byte( +[0-9.]+){3}\n");
+                .contains("All results were correct", "own-map against week1", "my-week1 against week1")
+                .containsPattern("write amplification( +[0-9.]+){3}\n");
     }
 
     @Test

@@ -185,6 +185,18 @@ class StudentCodeTest {
                 .doesNotContainPattern("(?<!my-)week1 in ");
     }
 
+    @Test
+    @LongTest
+    void stepsSwitchTheLessonsOnInTheStudentsClasses() throws IOException {
+        solve(Week.WEEK1, Track.MAIN);
+
+        assertThat(run.kv("compare", "--mine", "--steps", "--runs=1", "--num=20", "--workloads=fillrandom"))
+                .as(run::errors)
+                .isZero();
+
+        assertThat(run.output()).containsPattern("my-week1 +\\+durability").contains("gain lost in power cut");
+    }
+
     private void start(Week week) {
         assertThat(run.kv("learn", "start", week.toString(), "--into", copy(week)))
                 .isZero();

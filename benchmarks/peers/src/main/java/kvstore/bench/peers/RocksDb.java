@@ -1,8 +1,10 @@
 package kvstore.bench.peers;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import kvstore.Compression;
 import kvstore.TableOptions;
 import kvstore.bench.store.Subject;
@@ -19,13 +21,16 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteOptions;
 
-/** Benchmark adapter for RocksDB through JNI. By default RocksDB has no Bloom filters. */
+/** Benchmark adapter for RocksDB through JNI. By default RocksDB has no Bloom filters. {@code kv compare} compiles this file by itself. */
 public class RocksDb implements SubjectProvider {
     /** The memtable's arena block size: two huge pages, because smaller blocks get none. */
     private static final long ARENA_BLOCK_BYTES = 4 << 20;
 
     /** The memtable Bloom filter's size as a fraction of the memtable, matching {@code leveled}. */
     private static final double MEMTABLE_FILTER_RATIO = 1.0 / 64;
+
+    private static final List<String> BACKGROUND_WORK =
+            List.of("num-immutable-mem-table", "num-running-flushes", "compaction-pending", "num-running-compactions");
 
     private final boolean filtered;
 
@@ -187,6 +192,19 @@ public class RocksDb implements SubjectProvider {
                 }
             }
             return entries;
+        }
+
+        @Override
+        public Map<String, Long> stats() {
+            long work = 0;
+            for (String property : BACKGROUND_WORK) {
+                try {
+                    work += db.getLongProperty("rocksdb." + property);
+                } catch (RocksDBException e) {
+                    throw new UncheckedIOException(new IOException(e));
+                }
+            }
+            return Map.of("background_work", work);
         }
 
         @Override

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,36 +12,43 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
-import kvstore.course.compare.engines.ComparisonResult.Run;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import kvstore.bench.process.ChildJvm;
-import kvstore.bench.process.ChildSession;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
-import kvstore.bench.report.Json;
+import kvstore.course.compare.engines.ComparisonResult.Run;
+import kvstore.course.compare.findings.Threshold;
 
 /**
- * Runs an engine comparison. Each contender has its own JVM, which first warms up and counts. The contenders then take
- * turns at short runs in a rotating order, so that a change of the machine's speed affects all of them.
- *
- * @param runs the number of runs, if the time allows
- * @param timeLimit after this time no further run begins, once there are enough for an interval
- * @param directory the parent directory of the stores
- * @param javaOptions the user's JVM options, of which the contenders get the {@linkplain #isTuningOption tuning options}
+ * Runs an engine comparison, once. Each contender has its own JVM. All of them first warm up and count, side by side.
+ * They then take turns at short runs in a rotating order, so that a change of the machine's speed affects all of them.
  */
-public record Comparison(
-        LoadSettings load,
-        List<Contender> contenders,
-        int runs,
-        Duration timeLimit,
-        Path directory,
-        List<String> javaOptions) {
-    static final String TMPDIR_FLAG = "-Djava.io.tmpdir=";
+public final class Comparison {
+    /** The name of the file of {@link OwnData}, in the comparison's directory. */
+    public static final String DATA_FILE = "data";
+
+    private final String command;
+    private final LoadSettings load;
+    private final List<Contender> contenders;
+    private final Path directory;
+    private final Listener listener;
+    private final MachineInfo machine;
+
+    private final Map<Contender, Measurer> measurers = new LinkedHashMap<>();
+    private final Map<String, Preparation> prepared = new LinkedHashMap<>();
+    private final Map<String, Integer> storedMegabytes = new TreeMap<>();
+    private final List<Run> done = new ArrayList<>();
+    private final Map<Contender, String> failures = new LinkedHashMap<>();
+    private int turn;
 
     /** Progress listener. */
-    @FunctionalInterface
     public interface Listener {
         /**
          * Called before a contender's turn.
@@ -49,15 +57,26 @@ public record Comparison(
          * @param turn the zero-based index of this turn across all runs
          */
         void measuring(String contender, int run, int turn);
+
+        /** Called with the results so far: once the counts are known, and then after each run. */
+        void reached(ComparisonResult outcome) throws IOException;
     }
 
-    /** @param wrong the number of wrong results in the warm-up */
-    record Preparation(List<Counts> counts, long wrong) {}
+    /**
+     * @param wrong the number of wrong results in the warm-up
+     * @param javaOptions the tuning options that are in effect in the measuring process
+     */
+    record Preparation(List<Counts> counts, long wrong, List<String> javaOptions) {}
 
     /** Measures one contender. */
     interface Measurer extends Closeable {
         /** Warms up, and counts at each size. A remote store has no counts. */
         Preparation prepare() throws IOException;
+
+        /** Runs the {@link HeapProbe}, if that applies. May be called during {@link #prepare}. */
+        default OptionalInt storedMegabytes() throws IOException {
+            return OptionalInt.empty();
+        }
 
         /** Times all workloads on new stores. */
         Run run(int number) throws IOException;
@@ -68,142 +87,145 @@ public record Comparison(
         Measurer start(Contender contender, Path own) throws IOException;
     }
 
-    public Comparison {
-        contenders = List.copyOf(contenders);
-        javaOptions = javaOptions.stream().filter(Comparison::isTuningOption).toList();
-    }
-
     /**
-     * Whether a JVM option tunes the heap, the collector, the compiler or assertions. Agents, logs and system properties do
-     * not: they may name a port or a file that this process holds, or a password that must not appear in a report.
+     * @param command the command line as typed
+     * @param directory the parent directory of the stores
      */
-    static boolean isTuningOption(String option) {
-        return option.matches("-X(?!log|run).*|-[ed]a(:.*)?");
-    }
-
-    /** Returns the highest number of turns, including those of the warm-up. */
-    public int turns() {
-        return contenders.size() * (1 + runs);
+    public Comparison(String command, LoadSettings load, List<Contender> contenders, Path directory, Listener listener)
+            throws IOException {
+        this.command = command;
+        this.load = load;
+        this.contenders = List.copyOf(contenders);
+        this.directory = directory;
+        this.listener = listener;
+        this.machine = MachineInfo.look(directory);
     }
 
     /**
      * Measures all contenders. If a contender fails, the reason is recorded, and it takes no further turns.
      *
-     * @param command the command line as typed
+     * @param runs the number of runs, if the time allows
+     * @param timeLimit after this time no further run begins, once there are enough for a finding
+     * @param javaOptions the user's JVM options, of which the contenders get those that tune the JVM
      */
-    public ComparisonResult run(String command, Listener listener) throws IOException {
+    public ComparisonResult run(int runs, Duration timeLimit, List<String> javaOptions) throws IOException {
         // A killed process leaves its unpacked native libraries behind. The stores' disk may not allow executables.
         try (ScratchDirectory libraries =
                 ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "compare")) {
             libraries.mark();
             return run(
-                    command,
-                    listener,
-                    (contender, own) -> contender.isFoundByName()
-                            ? new Child(new ChildSession(child(contender, own, libraries.path())), own)
-                            : new MeasuredProcess(
-                                    contender, load, own, System::nanoTime)); // a remote store has its own process
+                    runs,
+                    timeLimit,
+                    (contender, own) -> contender.isLocal()
+                            ? new ChildMeasurer(contender, load, own, libraries.path(), javaOptions)
+                            : new MeasuredProcess(contender, load, own, System::nanoTime)); // it has its own process
         }
     }
 
-    ComparisonResult run(String command, Listener listener, Starter starter) throws IOException {
-        MachineInfo machine = MachineInfo.look(directory);
+    ComparisonResult run(int runs, Duration timeLimit, Starter starter) throws IOException {
         ExternalCpuLoad others = ExternalCpuLoad.since();
-        Map<Contender, Measurer> measurers = new LinkedHashMap<>();
-        List<Counts> counts = new ArrayList<>();
-        Map<String, Long> wrongInWarmUp = new TreeMap<>();
-        List<Run> done = new ArrayList<>();
-        Map<Contender, String> failures = new LinkedHashMap<>();
         long began = System.nanoTime();
-        int run = 0;
         try {
             for (Contender contender : contenders) {
                 Path own = Files.createDirectory(directory.resolve("contender-" + measurers.size()));
                 measurers.put(contender, starter.start(contender, own));
             }
-            for (int turn = 0; run <= runs && (run <= ReliabilityWarnings.ENOUGH_RUNS || hasTime(began)); run++) {
-                for (Contender contender : StoreRound.order(contenders, run)) {
-                    listener.measuring(contender.name(), run, turn++);
-                    Measurer measurer = requireNonNull(measurers.get(contender));
-                    try {
-                        if (run == 0) {
-                            Preparation prepared = measurer.prepare();
-                            counts.addAll(prepared.counts());
-                            wrongInWarmUp.put(contender.name(), prepared.wrong());
-                        } else if (!failures.containsKey(contender)) {
-                            done.add(measurer.run(run - 1));
-                        }
-                    } catch (IOException e) {
-                        failures.put(contender, failure(contender, run, String.valueOf(e.getMessage())));
-                    }
-                }
+            prepare();
+            listener.reached(result(0));
+            for (int run = 0; run < runs && (run < Threshold.TIMED_ROUNDS || hasTime(began, timeLimit)); run++) {
+                takeTurns(run);
+                listener.reached(result(0));
             }
         } finally {
             for (Measurer measurer : measurers.values()) {
                 measurer.close();
             }
         }
+        return result(others.share()); // only now, when the children have exited, is their CPU time this process's
+    }
+
+    private void prepare() throws IOException {
+        ExecutorService threads =
+                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        try {
+            Map<Contender, Future<Preparation>> preparations = new LinkedHashMap<>();
+            Map<Contender, Future<OptionalInt>> probes = new LinkedHashMap<>();
+            for (Contender contender : contenders.reversed()) { // later weeks take longer
+                preparations.put(contender, threads.submit(measurer(contender)::prepare));
+                probes.put(contender, threads.submit(measurer(contender)::storedMegabytes));
+            }
+            for (Contender contender : contenders) {
+                listener.measuring(contender.name(), 0, turn++);
+                try {
+                    Preparation preparation =
+                            requireNonNull(preparations.get(contender)).get();
+                    requireNonNull(probes.get(contender))
+                            .get()
+                            .ifPresent(size -> storedMegabytes.put(contender.name(), size));
+                    prepared.put(contender.name(), preparation);
+                } catch (ExecutionException e) {
+                    if (!(e.getCause() instanceof IOException failure)) {
+                        throw new IllegalStateException("cannot prepare " + contender.name(), e.getCause());
+                    }
+                    fail(contender, "the warm-up", failure);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the comparison was stopped");
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private void takeTurns(int run) {
+        for (Contender contender : StoreRound.order(contenders, run + 1)) {
+            listener.measuring(contender.name(), run + 1, turn++);
+            try {
+                if (!failures.containsKey(contender)) {
+                    done.add(measurer(contender).run(run));
+                }
+            } catch (IOException e) {
+                fail(contender, "run " + (run + 1), e);
+            }
+        }
+    }
+
+    private Measurer measurer(Contender contender) {
+        return requireNonNull(measurers.get(contender));
+    }
+
+    private static boolean hasTime(long beganNanos, Duration limit) {
+        return Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(limit) < 0;
+    }
+
+    private void fail(Contender contender, String when, IOException failure) {
+        String advice = ChildJvm.OUT_OF_MEMORY.equals(failure.getMessage())
+                ? "; lower --num, or raise the heap, as in KV_JAVA_OPTS=-Xmx4g"
+                : "";
+        failures.put(contender, contender.name() + " in " + when + ": " + failure.getMessage() + advice);
+    }
+
+    private ComparisonResult result(double otherLoad) {
+        Map<String, Long> wrongInWarmUp = new TreeMap<>();
+        prepared.forEach((name, preparation) -> wrongInWarmUp.put(name, preparation.wrong()));
         return new ComparisonResult(
                 command,
                 load,
                 machine,
+                prepared.values().stream()
+                        .findFirst()
+                        .map(Preparation::javaOptions)
+                        .orElse(List.of()),
                 contenders.stream().map(ComparisonResult.Entrant::of).toList(),
-                run - 1,
-                done,
+                done.stream().mapToInt(run -> run.run() + 1).max().orElse(0),
+                List.copyOf(done),
                 List.copyOf(failures.values()),
-                counts,
+                prepared.values().stream()
+                        .flatMap(preparation -> preparation.counts().stream())
+                        .toList(),
+                new TreeMap<>(storedMegabytes),
                 wrongInWarmUp,
-                others.share()); // only now, when the children have exited, does their CPU time count as this process's
-    }
-
-    private boolean hasTime(long beganNanos) {
-        return Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(timeLimit) < 0;
-    }
-
-    private static String failure(Contender contender, int run, String reason) {
-        return contender.name()
-                + (run == 0 ? " in the warm-up: " : " in run " + run + ": ")
-                + reason
-                + (reason.equals(ChildJvm.OUT_OF_MEMORY)
-                        ? "; lower --num, or raise the heap, as in KV_JAVA_OPTS=-Xmx4g"
-                        : "");
-    }
-
-    private ChildJvm child(Contender contender, Path own, Path libraries) throws IOException {
-        Files.writeString(own.resolve(MeasuredProcess.LOAD), Json.write(load));
-        List<String> arguments = new ArrayList<>(List.of(own.toString()));
-        arguments.addAll(contender.toArguments());
-        List<String> flags = new ArrayList<>(javaOptions);
-        flags.addAll(LiveHeap.JVM_FLAGS);
-        flags.addAll(List.of(TMPDIR_FLAG + libraries, "-cp", contender.classPath()));
-        Class<?> launcher = contender.launcher();
-        if (launcher == null) {
-            return new ChildJvm(flags, MeasuredProcess.class, arguments);
-        }
-        arguments.addFirst(MeasuredProcess.class.getName());
-        return new ChildJvm(flags, launcher, arguments);
-    }
-
-    /** The parent's side of a {@link MeasuredProcess}. */
-    private record Child(ChildSession session, Path own) implements Measurer {
-        @Override
-        public Preparation prepare() throws IOException {
-            return request(MeasuredProcess.PREPARE, Preparation.class);
-        }
-
-        @Override
-        public Run run(int number) throws IOException {
-            return request(Integer.toString(number), Run.class);
-        }
-
-        private <T> T request(String request, Class<T> reply) throws IOException {
-            session.request(request);
-            return Json.read(Files.readString(own.resolve(MeasuredProcess.REPLY)), reply);
-        }
-
-        @Override
-        public void close() {
-            session.close();
-        }
+                otherLoad);
     }
 }

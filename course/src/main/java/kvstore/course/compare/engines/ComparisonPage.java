@@ -1,176 +1,231 @@
 package kvstore.course.compare.engines;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import kvstore.bench.plot.BarTable;
-import kvstore.bench.plot.Column;
-import kvstore.bench.report.Estimate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kvstore.bench.plot.IntervalPlot;
+import kvstore.bench.plot.Legend;
+import kvstore.bench.plot.LogLogPlot;
+import kvstore.bench.plot.Series;
 import kvstore.bench.report.HtmlPage;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Page;
+import kvstore.bench.report.Sample;
 import kvstore.bench.report.Table;
-import org.jspecify.annotations.Nullable;
+import kvstore.course.compare.findings.Finding;
+import kvstore.course.compare.findings.Threshold;
 
 /** Renders a comparison as Markdown or HTML. Both have the same text and tables; HTML adds {@link WorkloadPlots}. */
 public final class ComparisonPage {
     private static final String TITLE = "Engines compared";
 
-    private static final String METHOD = """
-            Each engine had its own JVM. After a warm-up, the engines took turns in a rotating order, with a new store for each run. Each
-            workload began after background work had finished. All engines received the same keys and values in the same order. Counts come
-            from a separate, untimed run. Operations ran in groups of up to 64; preparing them and checking their results was not timed.
-            Throughput is the median of the runs, and ± is its uncertainty. Percentiles cover all operations of all runs. Observations and
-            plots over time are from the run with the median throughput.
-            Heap B/op is the allocation per operation by the workload's threads. Read-only workloads ran for a fixed time. With several sizes,
-            all results except the trends are those of the largest size.
-            At the end of each run, a copy of the open store's files was recovered, as after a kill, and every key was checked.
+    private static final String TERMS = """
+            Write amplification is the bytes written to files per byte put, including the log. Space amplification is the bytes on disk
+            per byte of live data. A cold get follows an eviction of the store's files from the page cache. A dash means not measured.
             """;
 
+    private static final String METHOD = """
+            Each engine had its own JVM. After a warm-up, the engines took turns in a rotating order, with a new store for each run. All
+            received the same keys and values in the same order. Counts come from a separate, untimed run. A time is the median of the runs'
+            mean latencies; ± and the error bars cover its confidence interval. Percentiles cover all operations of all runs. Plots over
+            time are from the run with the median throughput. With several sizes, findings and percentiles are those of the largest. At the
+            end of each run, a copy of the open store's files was recovered, as after a kill, and every key was checked.
+            """;
+
+    private final Report report;
     private final ComparisonResult outcome;
     private final Page page;
+    private final String docs;
 
-    private ComparisonPage(ComparisonResult outcome, Page page) {
-        this.outcome = outcome;
+    private ComparisonPage(Report report, Page page, String docs) {
+        this.report = report;
+        this.outcome = report.outcome();
         this.page = page;
+        this.docs = docs;
     }
 
-    /** Renders a self-contained HTML page. */
-    public static String html(ComparisonResult outcome) {
+    /**
+     * Renders a self-contained HTML page.
+     *
+     * @param docs the URL of the manual's directory, with a final slash, for links to the chapters
+     */
+    public static String html(Report report, String docs) {
         HtmlPage page = new HtmlPage(TITLE);
-        return new ComparisonPage(outcome, page)
-                .write(
-                        () -> page.html("<div class=\"scroll\">" + bars(outcome).inline() + "</div>\n"),
-                        new WorkloadPlots(outcome, page)::add);
+        ComparisonPage writer = new ComparisonPage(report, page, docs);
+        Runnable plots = () -> {
+            page.plots(() -> plots(report).forEach(plot -> page.figure(plot.title(), plot.inline())));
+            writer.trends(page);
+        };
+        return writer.write(plots, new WorkloadPlots(report.outcome(), page)::add);
     }
 
     /** Renders a Markdown page, which expects the {@link #chart} in the given file. */
-    public static String markdown(ComparisonResult outcome, String chartFile) {
+    public static String markdown(Report report, String docs, String chartFile) {
         Page page = new MarkdownPage(TITLE);
-        return new ComparisonPage(outcome, page)
-                .write(() -> page.paragraph("![" + TITLE + "](" + chartFile + ")"), metric -> {});
+        return new ComparisonPage(report, page, docs)
+                .write(() -> page.paragraph("![" + TITLE + "](" + chartFile + ")"), _ -> {});
     }
 
-    /** Renders the summary chart as an SVG file. */
-    public static String chart(ComparisonResult outcome) {
-        return bars(outcome).standalone();
+    /** Renders the plots of the findings as an SVG file. */
+    public static String chart(Report report) {
+        return IntervalPlot.document(plots(report));
     }
 
-    private String write(Runnable chart, Consumer<String> plots) {
+    private String write(Runnable chart, Consumer<String> workloadPlots) {
         if (!outcome.correct()) {
             page.paragraph("Every result was checked, and **some were wrong: do not use these measurements.**");
         }
         outcome.failures().forEach(failure -> page.paragraph("**Failed:** " + failure));
-        boolean measured = !outcome.names().isEmpty();
-        if (measured) {
-            chart.run();
-            page.paragraph("Higher throughput and lower amplification are better. Each panel has its own scale."
-                    + (outcome.correct() ? " Every result was checked and correct." : ""));
-        }
-        page.paragraph(
-                "Made by `" + outcome.command() + "` on " + outcome.machine().describe() + ". Settings:");
-        page.list(ReportSettings.of(outcome));
         ReliabilityWarnings.of(outcome).forEach(warning -> page.paragraph("**Warning:** " + warning));
-        if (measured) {
-            new TrendSection(outcome).addTo(page);
-            verdicts();
-            costs();
+        if (!outcome.names().isEmpty()) {
+            findings();
+            chart.run();
+            page.heading("All outcomes");
+            page.table(table(Metric.outcomes(outcome)));
+            page.paragraph(TERMS);
+            page.folded("Counts that explain them", table(Metric.explaining()));
             for (String metric : outcome.metrics()) {
                 page.heading(ReportLabels.title(metric));
                 page.paragraph("Workload: " + ReportLabels.description(metric) + ".");
-                workload(metric);
-                plots.accept(metric);
+                page.table(percentiles(metric));
+                workloadPlots.accept(metric);
             }
-            statistics();
-            page.heading("Methodology");
-            page.paragraph(METHOD);
         }
+        page.heading("Settings and method");
+        page.paragraph(
+                "Made by `" + outcome.command() + "` on " + outcome.machine().describe() + ".");
+        page.list(ReportSettings.of(outcome));
+        page.paragraph(METHOD + "[The manual](" + docs + "compare/README.md) has the details.");
         return page.end();
     }
 
-    private static BarTable bars(ComparisonResult outcome) {
-        List<String> names = outcome.names();
-        List<Column> columns = new ArrayList<>();
-        for (String metric : outcome.metrics()) {
-            columns.add(new Column(
-                    ReportLabels.title(metric) + ", " + ReportLabels.unit(metric),
-                    names.stream()
-                            .map(name -> outcome.rate(name, metric).median().orElse(Double.NaN))
-                            .toList()));
+    private void findings() {
+        List<TradeOff> tradeOffs = outcome.correct() ? report.tradeOffs() : List.of();
+        if (tradeOffs.isEmpty()) {
+            return;
         }
-        List<Column> costs = StoreMetric.AMPLIFICATIONS.stream()
-                .map(metric -> new Column(
-                        metric.title(),
-                        names.stream().map(name -> metric.median(outcome, name)).toList()))
+        page.heading("Gains and costs");
+        for (TradeOff tradeOff : tradeOffs) {
+            String chapter = tradeOff.lesson().map(Lesson::chapter).orElse("");
+            String title = tradeOff.title();
+            page.paragraph(
+                    "**" + title.substring(0, title.length() - chapter.length()).strip() + "** "
+                            + tradeOff.lesson()
+                                    .map(lesson -> "[" + chapter + "](" + docs + lesson.page() + ")")
+                                    .orElse(""));
+            List<String> items = tradeOff.findings().stream()
+                    .map(finding -> (finding.kind() == Finding.Kind.NONE ? "no clear change" : finding.kind()) + " in "
+                            + finding.topic() + ": " + finding.evidence())
+                    .toList();
+            page.list(items.isEmpty() ? List.of("no clear gain or cost") : items);
+        }
+        page.paragraph(
+                Threshold.LEGEND + " A cause is named only if it was the one difference between two contenders.");
+    }
+
+    /** Plots the outcomes that have a finding, or all of them if none has. */
+    private static List<IntervalPlot> plots(Report report) {
+        ComparisonResult outcome = report.outcome();
+        List<Metric> all = Metric.outcomes(outcome);
+        List<Metric> found = all.stream()
+                .filter(metric -> report.tradeOffs().stream().anyMatch(pair -> pair.kind(metric) != Finding.Kind.NONE))
                 .toList();
-        return new BarTable(TITLE, names, List.of(columns, costs));
+        return (found.isEmpty() ? all : found)
+                .stream()
+                        .map(metric -> new IntervalPlot(
+                                metric.label()
+                                        + (metric == Metric.Count.CAPACITY
+                                                ? ", higher is better"
+                                                : ", lower is better"),
+                                bars(outcome, metric)))
+                        .filter(plot -> !plot.bars().isEmpty())
+                        .toList();
     }
 
-    private void verdicts() {
-        List<SpeedComparison> verdicts = SpeedComparison.of(outcome);
-        if (!verdicts.isEmpty()) {
-            page.heading("Throughput");
-            page.list(verdicts.stream()
-                    .map(verdict -> "**" + ReportLabels.title(verdict.figure()) + "**: " + verdict.sentence())
-                    .toList());
-            page.paragraph(SpeedComparison.LEGEND);
+    private static List<IntervalPlot.Bar> bars(ComparisonResult outcome, Metric metric) {
+        return outcome.names().stream()
+                .<IntervalPlot.Bar>mapMulti((name, bars) -> {
+                    Sample sample = metric.sample(outcome, name, outcome.largest());
+                    sample.median()
+                            .ifPresent(median -> bars.accept(new IntervalPlot.Bar(
+                                    name,
+                                    median,
+                                    sample.interval().min(),
+                                    sample.interval().max(),
+                                    metric.cell(outcome, name, outcome.largest()))));
+                })
+                .toList();
+    }
+
+    private void trends(HtmlPage html) {
+        if (outcome.load().hasSeveralSizes()) {
+            html.heading("As the data grows");
+            html.paragraph("Both axes are logarithmic, so a value of zero has no line.");
+            html.html(new Legend(outcome.names()).html());
+            html.plots(() -> Metric.outcomes(outcome).stream()
+                    .filter(metric -> metric != Metric.Count.CAPACITY && metric != Metric.OfRun.LONGEST_PUT)
+                    .filter(metric -> bars(outcome, metric).stream().anyMatch(bar -> bar.value() > 0))
+                    .forEach(metric -> html.figure(metric.label(), trend(metric).narrow())));
         }
     }
 
-    private void costs() {
-        List<StoreMetric> metrics = List.of(StoreMetric.values());
-        page.heading("Amplification, recovery and memory");
-        page.table(table(
-                metrics.stream().map(StoreMetric::title).toList(),
-                name -> metrics.stream()
-                        .map(metric -> metric.cell(outcome, name))
-                        .toList()));
-        page.paragraph(StoreMetric.LEGEND);
+    private LogLogPlot trend(Metric metric) {
+        return new LogLogPlot(
+                metric.label() + ", by number of keys",
+                "keys",
+                "",
+                outcome.load().sizes().stream().map(Integer::doubleValue).toList(),
+                ReportLabels::brief,
+                ReportLabels::brief,
+                outcome.names().stream()
+                        .map(name -> new Series(name, false, medians(metric, name)))
+                        .toList());
     }
 
-    private void workload(String metric) {
-        List<String> columns = new ArrayList<>(List.of(ReportLabels.unit(metric), "±", "heap B/op"));
-        latencies(outcome.names().get(0), metric).keySet().forEach(percentile -> columns.add(percentile + " µs"));
-        page.table(table(columns, name -> {
-            Estimate rate = Estimate.of(outcome.rate(name, metric));
-            List<String> row = new ArrayList<>(
-                    List.of(rate.digits(), rate.interval(), ReportLabels.whole(outcome.allocated(name, metric))));
-            latencies(name, metric).values().forEach(micros -> row.add(ReportLabels.tenths(micros)));
-            return row;
-        }));
+    private List<OptionalDouble> medians(Metric metric, String name) {
+        return sizes().mapToObj(size -> metric.sample(outcome, name, size).median())
+                .toList();
     }
 
-    private Map<String, Double> latencies(String name, String metric) {
-        return WorkloadResult.percentiles(outcome.nanos(name, metric));
+    private IntStream sizes() {
+        return IntStream.rangeClosed(0, outcome.largest());
     }
 
-    private Table table(List<String> columns, Function<String, List<String>> row) {
-        Table table = new Table("", columns);
-        outcome.names().forEach(name -> table.row("`" + name + "`", row.apply(name)));
+    private Table table(List<Metric> metrics) {
+        Table table = new Table("at " + ReportLabels.sizes(outcome.load().sizes()), outcome.names());
+        for (Metric metric : metrics) {
+            row(
+                    table,
+                    metric.label(),
+                    name -> sizes().mapToObj(size -> metric.cell(outcome, name, size))
+                            .collect(Collectors.joining(" → ")));
+        }
         return table;
     }
 
-    private void statistics() {
-        List<Map<String, Long>> reported = outcome.names().stream()
-                .map(name -> outcome.runsOf(name).get(0).found().stats())
-                .toList();
+    private Table percentiles(String metric) {
         Table table = new Table("", outcome.names());
-        reported.stream()
-                .flatMap(stats -> stats.keySet().stream())
-                .distinct()
-                .sorted()
-                .forEach(stat -> table.row(
-                        stat,
-                        reported.stream().map(stats -> cell(stats.get(stat))).toList()));
-        page.heading("Engine statistics");
-        page.paragraph(
-                "`kv stats` shows the units. An engine's own write and space amplification are percentages, and omit the log.");
-        page.folded("At the end of the first run", table);
+        Map<String, Map<String, Double>> micros = outcome.names().stream()
+                .collect(Collectors.toMap(
+                        name -> name, name -> WorkloadResult.percentiles(outcome.nanos(name, metric))));
+        for (String percentile : WorkloadResult.percentiles(
+                        outcome.nanos(outcome.names().getFirst(), metric))
+                .keySet()) {
+            row(
+                    table,
+                    percentile + ", µs",
+                    name -> ReportLabels.tenths(
+                            micros.getOrDefault(name, Map.of()).getOrDefault(percentile, Double.NaN)));
+        }
+        row(table, "bytes allocated", name -> ReportLabels.whole(outcome.allocated(name, metric)));
+        return table;
     }
 
-    private static String cell(@Nullable Long statistic) {
-        return ReportLabels.whole(statistic == null ? Double.NaN : statistic.doubleValue());
+    private void row(Table table, String label, Function<String, String> cell) {
+        table.row(label, outcome.names().stream().map(cell).toList());
     }
 }

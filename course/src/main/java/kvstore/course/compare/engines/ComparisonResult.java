@@ -1,12 +1,10 @@
 package kvstore.course.compare.engines;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToDoubleBiFunction;
 import kvstore.StoreOptions;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.report.Sample;
@@ -16,9 +14,11 @@ import org.HdrHistogram.Histogram;
  * The complete results of a comparison. This record defines the JSON output.
  *
  * @param command the command line as typed
+ * @param javaOptions the options that tuned the contenders' JVMs
  * @param done the successful runs of all contenders
  * @param failures one line per failed contender
  * @param counts for each local contender and size
+ * @param storedMegabytes the result of the {@link HeapProbe}, by contender
  * @param wrongInWarmUp the number of wrong results, by contender
  * @param otherLoad the fraction of all processors that other programs used meanwhile; 0 if it is unknown
  */
@@ -26,21 +26,27 @@ public record ComparisonResult(
         String command,
         LoadSettings load,
         MachineInfo machine,
+        List<String> javaOptions,
         List<Entrant> contenders,
         int runs,
         List<Run> done,
         List<String> failures,
         List<Counts> counts,
+        Map<String, Integer> storedMegabytes,
         Map<String, Long> wrongInWarmUp,
         double otherLoad) {
     /**
      * A contender and its settings.
      *
      * @param name a label such as {@code my-week2} or {@code leveled:filter=0}
+     * @param code the name without settings, such as {@code my-week2}
+     * @param settings all that the store has, in the words of the command line
      * @param remote whether the store runs in a server, which ignores these settings
      */
     record Entrant(
             String name,
+            String code,
+            Map<String, String> settings,
             String engine,
             int week,
             boolean remote,
@@ -50,13 +56,21 @@ public record ComparisonResult(
             String compaction,
             String compression,
             int filterBitsPerKey) {
+        /** Begins the name of a contender of an earlier comparison. */
+        static final String EARLIER = "before:";
+
+        private static final int WEEK_OF_SERVERS = 4;
+
         static Entrant of(Contender contender) {
             StoreOptions options = contender.options();
+            Target target = contender.target();
             return new Entrant(
                     contender.name(),
-                    contender.engine().name(),
-                    contender.engine().week(),
-                    !contender.isFoundByName(),
+                    target.label(),
+                    target instanceof Target.Local local ? local.settings(options) : Map.of(),
+                    target instanceof Target.Engine own ? own.engine().name() : target.label(),
+                    target instanceof Target.Local local ? local.engine().week() : WEEK_OF_SERVERS,
+                    !contender.isLocal(),
                     options.durability().name().toLowerCase(Locale.ROOT),
                     options.memtableBytes(),
                     options.blockCacheBytes(),
@@ -65,9 +79,12 @@ public record ComparisonResult(
                     options.tables().filterBitsPerKey());
         }
 
-        /** Returns the name without the settings that follow it. */
-        String plainName() {
-            return name.split(":", -1)[0];
+        boolean isEarlier() {
+            return name.startsWith(EARLIER);
+        }
+
+        boolean isPeer() {
+            return engine.equals(Target.RocksDb.NAME);
         }
 
         boolean isOwnDesign() {
@@ -75,7 +92,7 @@ public record ComparisonResult(
         }
 
         boolean isLearners() {
-            return isOwnDesign() || (!remote && name.startsWith("my-"));
+            return isOwnDesign() || (!remote && code.startsWith("my-"));
         }
 
         boolean isSimple() {
@@ -94,8 +111,15 @@ public record ComparisonResult(
      * The results of one contender in one run.
      *
      * @param smaller the results at the smaller sizes, in ascending order
+     * @param longestPutMillis the result of {@link Probe#BURST}, or -1
      */
-    record Run(String contender, int run, ProcessResults found, RecoveryResult recovered, List<Run> smaller) {
+    record Run(
+            String contender,
+            int run,
+            ProcessResults found,
+            RecoveryResult recovered,
+            List<Run> smaller,
+            double longestPutMillis) {
         long wrong() {
             return found.wrong()
                     + recovered.wrong()
@@ -117,6 +141,23 @@ public record ComparisonResult(
     /** Whether every contender was measured in every run. */
     public boolean complete() {
         return failures.isEmpty();
+    }
+
+    /** Returns these results, marked as incomplete. The contenders' own failures may be due to the same signal. */
+    public ComparisonResult interrupted() {
+        return new ComparisonResult(
+                command,
+                load,
+                machine,
+                javaOptions,
+                contenders,
+                runs,
+                done,
+                List.of("interrupted after " + ReportLabels.counted(runs, "run", "runs")),
+                counts,
+                storedMegabytes,
+                wrongInWarmUp,
+                otherLoad);
     }
 
     /** Whether every contender returned only correct results. */
@@ -152,6 +193,19 @@ public record ComparisonResult(
                 .toList();
     }
 
+    /** Returns the names of the contenders that have completed their warm-up. */
+    List<String> prepared() {
+        return contenders.stream()
+                .map(Entrant::name)
+                .filter(wrongInWarmUp::containsKey)
+                .toList();
+    }
+
+    /** Returns the index of the largest size. */
+    int largest() {
+        return load.sizes().size() - 1;
+    }
+
     Entrant entrant(String name) {
         return contenders.stream()
                 .filter(entrant -> entrant.name().equals(name))
@@ -180,28 +234,6 @@ public record ComparisonResult(
 
     Sample rate(String contender, String metric) {
         return Sample.of(phases(contender, metric), WorkloadResult::perSecond);
-    }
-
-    /** Applies a function to two contenders' results, for each run in which both have a throughput. */
-    Sample paired(
-            String metric, String first, String second, ToDoubleBiFunction<WorkloadResult, WorkloadResult> value) {
-        List<Double> values = new ArrayList<>();
-        for (int run = 0; run < runs; run++) {
-            Optional<WorkloadResult> one = measured(first, run, metric);
-            Optional<WorkloadResult> other = measured(second, run, metric);
-            if (one.isPresent() && other.isPresent()) {
-                values.add(value.applyAsDouble(one.get(), other.get()));
-            }
-        }
-        return Sample.of(values, Double::doubleValue);
-    }
-
-    private Optional<WorkloadResult> measured(String contender, int number, String metric) {
-        return runsOf(contender).stream()
-                .filter(run -> run.run() == number)
-                .findFirst()
-                .flatMap(run -> run.phase(metric))
-                .filter(phase -> phase.perSecond() > 0);
     }
 
     /** Returns the median heap allocation per operation, in bytes. */

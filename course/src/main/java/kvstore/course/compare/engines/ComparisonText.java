@@ -5,93 +5,101 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import kvstore.bench.report.Estimate;
+import kvstore.course.compare.findings.Finding;
+import kvstore.course.compare.findings.Threshold;
 
-/** Renders a comparison for an 80-column terminal. */
+/** Renders a comparison for an 80-column terminal. The default comparison's counts and summary fill one screen. */
 public final class ComparisonText {
     static final int COLUMNS = 80;
-    private static final int CAUSE_COLUMN = 49;
-    private static final int SHORTEST_NAME = 10;
-    private static final int[] OTHER_COLUMNS = {7, 8, 9, 8};
-    private static final int[] COST_COLUMNS = {7, 6, 7, 7, 9, 7};
 
+    private static final int SHORTEST_NAME = 10;
+    private static final int[] DETAIL_COLUMNS = {21, 7, 8, 9, 8};
+
+    private final Report report;
     private final ComparisonResult outcome;
     private final UnaryOperator<String> spelling;
-    private final int nameColumns;
     private final StringBuilder text = new StringBuilder();
 
-    private ComparisonText(ComparisonResult outcome, UnaryOperator<String> spelling) {
-        this.outcome = outcome;
+    private ComparisonText(Report report, UnaryOperator<String> spelling) {
+        this.report = report;
+        this.outcome = report.outcome();
         this.spelling = spelling;
-        this.nameColumns = 2
-                + Math.max(
-                        SHORTEST_NAME,
-                        outcome.names().stream().mapToInt(String::length).max().orElse(0));
     }
 
     /**
-     * Renders the settings, a table for each size, and the gains and costs. For the default comparison, this is one screen.
+     * Renders the settings and the counted outcomes, which are known before the first timed run.
      *
      * @param spelling transliterates symbols such as ± for the terminal; the layout allows for longer replacements
      */
-    public static String summary(ComparisonResult outcome, UnaryOperator<String> spelling) {
-        ComparisonText text = new ComparisonText(outcome, spelling);
+    public static String counts(Report report, UnaryOperator<String> spelling) {
+        ComparisonText text = new ComparisonText(report, spelling);
+        ComparisonResult outcome = report.outcome();
         List<String> settings = ReportSettings.of(outcome);
         text.paragraph(settings.getFirst());
         text.paragraph(String.join("; ", settings.subList(1, settings.size())));
+        if (outcome.correct() && !outcome.counts().isEmpty()) {
+            text.tables(outcome.prepared(), "COUNTED", Metric.counted(outcome));
+        }
+        return text.text.toString();
+    }
+
+    /**
+     * Renders what follows the {@link #counts}: the measurements, and the gains and costs.
+     *
+     * @param details whether to add the explaining counts, and each workload's rate and percentiles
+     */
+    public static String summary(Report report, boolean details, UnaryOperator<String> spelling) {
+        ComparisonText text = new ComparisonText(report, spelling);
+        ComparisonResult outcome = report.outcome();
         if (outcome.correct() && !outcome.done().isEmpty()) {
-            text.tables();
-            TradeOff.of(outcome).forEach(text::findings);
-            text.paragraph(
-                    "Results of " + ReportLabels.list(outcome.names()) + " were correct. More: --details, --report");
+            if (details || report.steps().isEmpty()) {
+                String title = "MEDIAN of " + ReportLabels.counted(outcome.runs(), "run", "runs");
+                text.tables(outcome.names(), title, Metric.measured(outcome));
+            }
+            if (details) {
+                text.tables(outcome.names(), "COUNTS that explain", Metric.explaining());
+                text.workloads();
+                text.paragraph(Threshold.LEGEND);
+            }
+            report.tradeOffs().forEach(text::findings);
+            text.conclusion();
         }
         outcome.contenders().forEach(entrant -> text.wrongResults(entrant.name()));
         return text.text.toString();
     }
 
-    /** Renders the rates, percentiles and verdicts of the largest size. They precede the summary. */
-    public static String details(ComparisonResult outcome, UnaryOperator<String> spelling) {
-        ComparisonText text = new ComparisonText(outcome, spelling);
-        if (!outcome.done().isEmpty()) {
-            text.speed();
-            text.space();
-            text.verdicts();
-        }
-        return text.text.toString();
-    }
-
     /** Renders the failures and warnings, or returns an empty string if there are none. */
-    public static String warnings(ComparisonResult outcome, UnaryOperator<String> spelling) {
-        ComparisonText warnings = new ComparisonText(outcome, spelling);
-        outcome.failures().forEach(failure -> warnings.paragraph("kv: failed: " + failure));
-        ReliabilityWarnings.of(outcome).forEach(doubt -> warnings.paragraph("kv: warning: " + doubt));
+    public static String warnings(Report report, UnaryOperator<String> spelling) {
+        ComparisonText warnings = new ComparisonText(report, spelling);
+        report.outcome().failures().forEach(failure -> warnings.paragraph("kv: failed: " + failure));
+        ReliabilityWarnings.of(report.outcome()).forEach(doubt -> warnings.paragraph("kv: warning: " + doubt));
         return warnings.text.toString();
     }
 
-    private void tables() {
+    private void tables(List<String> names, String title, List<Metric> metrics) {
         List<Integer> sizes = outcome.load().sizes();
         for (int size = 0; size < sizes.size(); size++) {
             if (sizes.size() > 1) {
-                line("");
                 line("With " + ReportLabels.sizes(List.of(sizes.get(size))) + ":");
             }
-            new SummaryTable(outcome, size, spelling).lines().forEach(this::line);
+            new SummaryTable(outcome, names, size, spelling)
+                    .lines(title, metrics)
+                    .forEach(this::line);
         }
     }
 
     private void findings(TradeOff tradeOff) {
-        paragraph(tradeOff.title()
-                + (tradeOff.findings().isEmpty() ? ": no clear gain or cost in the counts; see the times" : ":"));
-        for (TradeOff.Finding finding : tradeOff.findings()) {
-            String claim = pad(
-                    " " + finding.kind() + " " + pad(finding.topic().toString(), 9) + finding.evidence(),
-                    CAUSE_COLUMN - 1);
-            String cause = " " + finding.cause();
-            if (claim.length() + cause.length() > COLUMNS) {
-                line(claim);
-                claim = pad("", COLUMNS - cause.length());
-            }
-            line(claim + cause);
-        }
+        List<Finding> findings = tradeOff.findings();
+        paragraph(tradeOff.title() + (findings.isEmpty() ? ": no clear gain or cost" : ":"));
+        findings.forEach(finding -> paragraph(finding.line()));
+    }
+
+    private void conclusion() {
+        boolean hasWeeks = report.tradeOffs().stream()
+                .map(tradeOff -> outcome.entrant(tradeOff.pair().contender()))
+                .anyMatch(entrant -> entrant.isSimple() && !entrant.isOwnDesign());
+        paragraph("All results were correct. More: --details, --report"
+                + (hasWeeks && report.steps().isEmpty() ? "; causes: weekN --steps" : ""));
     }
 
     private void wrongResults(String name) {
@@ -104,17 +112,15 @@ public final class ComparisonText {
         }
     }
 
-    private void speed() {
-        row("", "ops/s", "", "p50 µs", "p99 µs", "p99.9 µs", "heap B");
+    private void workloads() {
+        row("WORKLOADS", "ops/s", "p50 µs", "p99 µs", "p99.9 µs", "heap B");
         for (String metric : outcome.metrics()) {
-            line(figure(metric));
+            paragraph(ReportLabels.title(metric) + ": " + ReportLabels.description(metric));
             for (String name : outcome.names()) {
-                Estimate rate = Estimate.of(outcome.rate(name, metric));
                 Map<String, Double> micros = WorkloadResult.percentiles(outcome.nanos(name, metric));
                 row(
                         "  " + name,
-                        rate.digits(),
-                        rate.interval(),
+                        Estimate.of(outcome.rate(name, metric)).toString(),
                         micros(micros, "p50"),
                         micros(micros, "p99"),
                         micros(micros, "p99.9"),
@@ -122,71 +128,24 @@ public final class ComparisonText {
             }
         }
         paragraph("Heap B is the number of bytes that one operation allocates.");
-        line("");
-    }
-
-    private static String figure(String metric) {
-        return ReportLabels.title(metric) + ": " + ReportLabels.description(metric);
     }
 
     private static String micros(Map<String, Double> micros, String name) {
         return ReportLabels.tenths(micros.getOrDefault(name, Double.NaN));
     }
 
-    private void space() {
-        line(pad("", nameColumns) + "      amplification    disk recovery   heap results");
-        line(pad("", nameColumns) + "  write  read  space     MB       ms     MB");
-        for (String name : outcome.names()) {
-            long wrong = outcome.wrong(name).values().stream()
-                    .mapToLong(Long::longValue)
-                    .sum();
-            StringBuilder row = new StringBuilder(pad("  " + name, nameColumns));
-            StoreMetric[] metrics = StoreMetric.values();
-            for (int i = 0; i < metrics.length; i++) {
-                row.append(cell(metrics[i].cell(outcome, name), COST_COLUMNS[i]));
-            }
-            line(row + (wrong == 0 ? " correct" : " WRONG: " + wrong));
-        }
-        paragraph(StoreMetric.LEGEND);
-        line("");
-    }
-
-    private void verdicts() {
-        String metric = "";
-        for (SpeedComparison verdict : SpeedComparison.of(outcome)) {
-            if (!verdict.figure().equals(metric)) {
-                metric = verdict.figure();
-                line(ReportLabels.title(metric));
-            }
-            paragraph("  " + verdict.sentence());
-        }
-        if (!metric.isEmpty()) {
-            line("");
-            paragraph(SpeedComparison.LEGEND);
-            line("");
-        }
-    }
-
-    private void row(String name, String rate, String spread, String... others) {
-        StringBuilder row = new StringBuilder(pad(name, nameColumns));
-        row.append(cell(rate, 10)).append(cell(spread, 11));
-        for (int i = 0; i < others.length; i++) {
-            row.append(cell(others[i], OTHER_COLUMNS[i]));
+    /** Right-aligns the cells. Each keeps a leading space even if it overflows its column. */
+    private void row(String name, String... cells) {
+        int longest = outcome.names().stream().mapToInt(String::length).reduce(SHORTEST_NAME, Math::max);
+        StringBuilder row = new StringBuilder(String.format(Locale.ROOT, "%-" + (2 + longest) + "s", name));
+        for (int i = 0; i < cells.length; i++) {
+            row.append(String.format(Locale.ROOT, " %" + (DETAIL_COLUMNS[i] - 1) + "s", spelling.apply(cells[i])));
         }
         line(row.toString());
     }
 
     private void line(String line) {
         text.append(spelling.apply(line).stripTrailing()).append('\n');
-    }
-
-    /** Right-aligns a cell. It keeps a leading space even if it overflows its column. */
-    private String cell(String cell, int columns) {
-        return String.format(Locale.ROOT, " %" + (columns - 1) + "s", spelling.apply(cell));
-    }
-
-    private static String pad(String text, int columns) {
-        return String.format(Locale.ROOT, "%-" + columns + "s", text);
     }
 
     /** Wraps text at 80 columns and indents the continuation lines. */

@@ -1,17 +1,13 @@
 package kvstore.course.compare.engines;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import kvstore.CompactionStrategy;
-import kvstore.Compression;
-import kvstore.Durability;
-import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.TableOptions;
+import kvstore.cli.command.EngineSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An engine and the options that it is benchmarked with.
+ * A store and the options that it is benchmarked with.
  *
  * @param name the label in result tables
  * @param classPath the class path of the process that measures it
@@ -19,59 +15,60 @@ import org.jspecify.annotations.Nullable;
  */
 public record Contender(
         String name,
-        StorageEngine engine,
+        Target target,
         StoreOptions options,
         String classPath,
         @Nullable Class<?> launcher) {
-    /** Creates a contender whose engine is on the class path of this process. */
-    public Contender(String name, StorageEngine engine, StoreOptions options) {
-        this(name, engine, options, System.getProperty("java.class.path"), null);
+    /** Creates a contender whose code is on the class path of this process. */
+    public Contender(String name, Target target, StoreOptions options) {
+        this(name, target, options, System.getProperty("java.class.path"), null);
     }
 
-    Contender withOptions(StoreOptions other) {
-        return new Contender(name, engine, other, classPath, launcher);
+    public Contender named(String other) {
+        return new Contender(other, target, options, classPath, launcher);
     }
 
-    /** Returns whether a child process can create the engine from the name of its class. */
-    boolean isFoundByName() {
-        return Stream.of(engine.getClass().getConstructors())
-                .anyMatch(constructor -> constructor.getParameterCount() == 0);
+    public Contender withOptions(StoreOptions other) {
+        return new Contender(name, target, other, classPath, launcher);
+    }
+
+    public boolean hasSetting(String setting) {
+        return target instanceof Target.Local local && local.settingNames().contains(setting);
+    }
+
+    /** Changes a setting, or throws an {@link IllegalArgumentException} if the store lacks it or the value. */
+    public Contender with(String setting, String value) {
+        if (target instanceof Target.RocksDb rocksDb && !hasSetting(setting)) {
+            throw new IllegalArgumentException(rocksDb.label() + " has no setting '" + setting + "' here, only "
+                    + String.join(", ", rocksDb.settingNames()));
+        }
+        return withOptions(EngineSettings.with(options, local().engine(), setting, value));
+    }
+
+    public String valueOf(String setting) {
+        return EngineSettings.valueOf(options, local().engine(), setting);
+    }
+
+    boolean isLocal() {
+        return target instanceof Target.Local;
+    }
+
+    private Target.Local local() {
+        return (Target.Local) target;
     }
 
     List<String> toArguments() {
-        return List.of(
-                name,
-                engine.getClass().getName(),
-                options.durability().name(),
-                Long.toString(options.memtableBytes()),
-                Long.toString(options.blockCacheBytes()),
-                options.compaction().name(),
-                Integer.toString(options.tables().blockBytes()),
-                options.tables().compression().name(),
-                Integer.toString(options.tables().filterBitsPerKey()));
+        List<String> arguments = new ArrayList<>(List.of(name, local().className()));
+        local().settings(options).forEach((setting, value) -> arguments.addAll(List.of(setting, value)));
+        return arguments;
     }
 
     static Contender fromArguments(List<String> arguments) {
-        StoreOptions options = StoreOptions.defaults()
-                .withDurability(Durability.valueOf(arguments.get(2)))
-                .withMemtableBytes(Long.parseLong(arguments.get(3)))
-                .withBlockCacheBytes(Long.parseLong(arguments.get(4)))
-                .withCompaction(CompactionStrategy.valueOf(arguments.get(5)))
-                .withTables(new TableOptions(
-                        Integer.parseInt(arguments.get(6)),
-                        Compression.valueOf(arguments.get(7)),
-                        Integer.parseInt(arguments.get(8))));
-        return new Contender(arguments.get(0), engineOfClass(arguments.get(1)), options);
-    }
-
-    private static StorageEngine engineOfClass(String name) {
-        try {
-            return Class.forName(name)
-                    .asSubclass(StorageEngine.class)
-                    .getConstructor()
-                    .newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot create the engine: class=" + name, e);
+        Contender contender =
+                new Contender(arguments.get(0), Target.Local.of(arguments.get(1)), StoreOptions.defaults());
+        for (int at = 2; at < arguments.size(); at += 2) {
+            contender = contender.with(arguments.get(at), arguments.get(at + 1));
         }
+        return contender;
     }
 }

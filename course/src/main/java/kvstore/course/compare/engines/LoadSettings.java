@@ -19,6 +19,7 @@ import kvstore.bench.workload.WorkloadRunner.Limit;
  * @param compressiblePercent the percentage of each value that is one repeated byte; the rest is random
  * @param seed the seed for keys, values and their order
  * @param sizes the number of keys at each measured size of the store, in ascending order
+ * @param from the user's data that replaces the generated keys and values, if any; {@code valueBytes} is then a mean
  */
 public record LoadSettings(
         List<Workload> workloads,
@@ -28,7 +29,9 @@ public record LoadSettings(
         int compressiblePercent,
         KeyChoice keys,
         long seed,
-        List<Integer> sizes) {
+        List<Integer> sizes,
+        List<Probe> probes,
+        List<OwnData.Source> from) {
     private static final int LONGEST_WARM_UP = 10_000;
     private static final int SCAN_SHARE = 10;
     private static final int INSERTED_SHARE = 10;
@@ -43,6 +46,7 @@ public record LoadSettings(
     public LoadSettings {
         workloads = workloads.stream().distinct().sorted().toList();
         sizes = sizes.stream().distinct().sorted().toList();
+        probes = probes.stream().distinct().sorted().toList();
     }
 
     /** Returns a memtable size at which the data fills enough tables to show what compaction is for. */
@@ -51,9 +55,33 @@ public record LoadSettings(
         return Math.max(MIN_MEMTABLE_BYTES, Math.min(share, MAX_MEMTABLE_BYTES));
     }
 
+    /** Returns this load with a further probe. */
+    public LoadSettings with(Probe probe) {
+        List<Probe> all = Stream.concat(probes.stream(), Stream.of(probe)).toList();
+        return new LoadSettings(
+                workloads, entries, valueBytes, threads, compressiblePercent, keys, seed, sizes, all, from);
+    }
+
     /** Returns this load at one of its sizes. */
     LoadSettings at(int size) {
-        return new LoadSettings(workloads, size, valueBytes, threads, compressiblePercent, keys, seed, sizes);
+        return new LoadSettings(
+                workloads, size, valueBytes, threads, compressiblePercent, keys, seed, sizes, probes, from);
+    }
+
+    /** Returns the load of {@link Probe#BURST}: one thread puts a little more than a memtable of this size holds. */
+    LoadSettings burst(long memtableBytes) {
+        int count = 1 + (int) Math.ceilDiv(memtableBytes + memtableBytes / 4, Keys.BYTES + valueBytes);
+        return new LoadSettings(
+                List.of(Workload.FILLRANDOM),
+                count,
+                valueBytes,
+                1,
+                compressiblePercent,
+                keys,
+                seed,
+                List.of(count),
+                List.of(),
+                List.of());
     }
 
     /** Returns all sizes except the largest. */
@@ -118,6 +146,7 @@ public record LoadSettings(
     /** Returns the load of a warm-up, with different keys and values. */
     LoadSettings warmUp() {
         int fewer = Math.min(entries, LONGEST_WARM_UP);
-        return new LoadSettings(workloads, fewer, valueBytes, threads, compressiblePercent, keys, ~seed, sizes);
+        return new LoadSettings(
+                workloads, fewer, valueBytes, threads, compressiblePercent, keys, ~seed, sizes, probes, from);
     }
 }

@@ -6,15 +6,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import kvstore.Durability;
 import kvstore.base.FileTree;
-import kvstore.course.compare.engines.Comparison.Preparation;
-import kvstore.course.compare.engines.ComparisonResult.Run;
 import kvstore.bench.process.ChildSession;
 import kvstore.bench.process.Measurements;
 import kvstore.bench.process.MemoryWatch;
 import kvstore.bench.report.Json;
 import kvstore.bench.workload.Workload;
+import kvstore.course.compare.engines.Comparison.Preparation;
+import kvstore.course.compare.engines.ComparisonResult.Run;
 
 /** Measures one contender, usually in a child process that lives for the whole comparison. */
 public final class MeasuredProcess implements Comparison.Measurer {
@@ -27,10 +29,14 @@ public final class MeasuredProcess implements Comparison.Measurer {
     /** The file with the reply to the last request. */
     static final String REPLY = "reply.json";
 
+    /** Large enough for a flush to take much longer than the few fsyncs that begin a new log. */
+    private static final long BURST_MEMTABLE_BYTES = 4 << 20;
+
     private final Contender contender;
     private final LoadSettings load;
     private final Path directory;
-    private final LongSupplier clock;
+    private final Setup setup;
+    private final Optional<PageCache> cache;
     private final EngineEvents events = new EngineEvents();
     private final MemoryWatch memory = new MemoryWatch();
     private final List<Counts> counts = new ArrayList<>();
@@ -38,11 +44,12 @@ public final class MeasuredProcess implements Comparison.Measurer {
     private long wrongInWarmUp;
 
     /** @param clock times the operations, in nanoseconds */
-    MeasuredProcess(Contender contender, LoadSettings load, Path directory, LongSupplier clock) {
+    MeasuredProcess(Contender contender, LoadSettings load, Path directory, LongSupplier clock) throws IOException {
         this.contender = contender.withOptions(contender.options().withListener(events));
         this.load = load;
         this.directory = directory;
-        this.clock = clock;
+        this.setup = new Setup(this.contender, load, directory.resolveSibling(Comparison.DATA_FILE), clock);
+        this.cache = has(Probe.READCOLD) ? PageCache.of(directory) : Optional.empty();
     }
 
     /**
@@ -64,35 +71,65 @@ public final class MeasuredProcess implements Comparison.Measurer {
     @Override
     public Preparation prepare() throws IOException {
         warmUp();
-        for (int size : contender.isFoundByName() ? load.sizes() : List.<Integer>of()) {
+        for (int size : contender.isLocal() ? load.sizes() : List.<Integer>of()) {
             Path own = newDirectory();
-            counts.add(CountingRun.count(contender, load.at(size), own));
+            counts.add(CountingRun.count(setup.with(load.at(size)), own));
             FileTree.delete(own);
         }
         warmUp();
-        return new Preparation(counts, wrongInWarmUp);
+        return new Preparation(
+                counts,
+                wrongInWarmUp,
+                ContenderRun.javaArguments().stream()
+                        .filter(ChildMeasurer::isTuningOption)
+                        .toList());
     }
 
     private void warmUp() throws IOException {
-        wrongInWarmUp += measure(load.warmUp(), 0, List.of()).wrong();
+        wrongInWarmUp += measure(load.warmUp(), 0, List.of(), -1).wrong();
     }
 
     @Override
     public Run run(int number) throws IOException {
+        double longestPut = has(Probe.BURST) ? longestPutMillis() : -1;
         List<Run> smaller = new ArrayList<>();
         for (int size : load.smallerSizes()) {
-            smaller.add(measure(load.at(size), number, List.of()));
+            smaller.add(measure(load.at(size), number, List.of(), longestPut));
         }
-        return measure(load, number, smaller);
+        return measure(load, number, smaller, longestPut);
+    }
+
+    private boolean has(Probe probe) {
+        return contender.isLocal() && load.probes().contains(probe);
+    }
+
+    /**
+     * Causes a single flush. In the workloads, the writer outruns the flushes of a small memtable, and then waits for them
+     * even if they run in the background.
+     */
+    private double longestPutMillis() throws IOException {
+        long memtableBytes = contender.hasSetting("memtable")
+                ? Math.max(BURST_MEMTABLE_BYTES, contender.options().memtableBytes())
+                : BURST_MEMTABLE_BYTES;
+        Setup burst = setup.with(load.burst(memtableBytes))
+                .with(contender.withOptions(
+                        contender.options().withMemtableBytes(memtableBytes).withDurability(Durability.OS)));
+        Path own = newDirectory();
+        try (ContenderRun run = new ContenderRun(burst, burst.load().workloads(), own)) {
+            run.run(Workload.FILLRANDOM);
+            return run.phases().getFirst().nanos().getMaxValue() / 1e6;
+        } finally {
+            FileTree.delete(own);
+        }
     }
 
     /** Runs the workloads of each store. The last store's statistics are reported, and it is recovered. */
-    private Run measure(LoadSettings sized, int number, List<Run> smaller) throws IOException {
+    private Run measure(LoadSettings sized, int number, List<Run> smaller, double longestPut) throws IOException {
         Path own = newDirectory();
         List<WorkloadResult> phases = new ArrayList<>();
         List<Run> runs = new ArrayList<>();
         for (List<Workload> workloads : sized.stores()) {
-            try (ContenderRun run = new ContenderRun(contender, sized, workloads, own, clock)) {
+            try (ContenderRun run = new ContenderRun(setup.with(sized), workloads, own)) {
                 for (Workload workload : workloads) {
                     run.run(workload);
                 }
@@ -101,7 +138,13 @@ public final class MeasuredProcess implements Comparison.Measurer {
                     Measurements peaks = Measurements.empty();
                     memory.addTo(peaks);
                     ProcessResults found = run.found(events.mark(phases), Map.copyOf(peaks.metrics()));
-                    runs.add(new Run(contender.name(), number, found, run.recover(tablesPerGet(sized)), smaller));
+                    runs.add(new Run(
+                            contender.name(),
+                            number,
+                            found,
+                            run.recover(tablesPerGet(sized), cache),
+                            smaller,
+                            longestPut));
                 }
             }
         }
@@ -117,7 +160,7 @@ public final class MeasuredProcess implements Comparison.Measurer {
                 .orElse(-1);
     }
 
-    /** Each store needs a new path, by which a remote engine recognises that it must empty its store. */
+    /** Each store needs a new path, by which a remote store recognises that it must delete its keys. */
     private Path newDirectory() throws IOException {
         return Files.createDirectories(directory.resolve("stores-" + stores++));
     }

@@ -14,9 +14,10 @@ import java.util.Map;
  * @param liveBytes the size of the live keys and values
  * @param putBytes the total size of all keys and values written
  * @param writtenBytes the bytes submitted to the operating system for writing to disk, or -1 if unknown
- * @param liveHeapBytes the growth of the live heap since before the store was opened
+ * @param liveHeapBytes the growth of the live heap since before the store was opened, after the reads or at the end,
+ *     whichever is more; -1 for RocksDB, whose memory is outside the heap
  * @param writes the number of puts and deletes
- * @param fsyncs the number of fsyncs of files and directories, excluding those of opening the store
+ * @param fsyncs the number of fsyncs of files and directories, excluding those of opening the store; -1 if unknown
  * @param appendedBytes the bytes that the engine appended to its files
  * @param preallocatedBytes the part of {@code diskBytes} that is unused space at the end of the log
  */
@@ -37,9 +38,5 @@ record ProcessResults(
         long preallocatedBytes) {
     long wrong() {
         return phases.stream().mapToLong(WorkloadResult::wrong).sum();
-    }
-
-    long usedDiskBytes() {
-        return diskBytes - preallocatedBytes;
     }
 }

@@ -2,11 +2,11 @@ package kvstore.course.compare.engines;
 
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.bench.workload.Workload;
+import kvstore.course.compare.findings.Threshold;
 
 /** Warnings about conditions that make a comparison's results unreliable. */
 final class ReliabilityWarnings {
-    static final int ENOUGH_RUNS = 3;
-
     private static final double BUSY = 0.25;
     private static final double SHORTEST_SECONDS = 0.002;
 
@@ -21,9 +21,9 @@ final class ReliabilityWarnings {
         }
         outcome.machine().ramDiskWarning().ifPresent(warnings::add);
         java(outcome, warnings);
-        if (outcome.runs() < ENOUGH_RUNS) {
+        if (outcome.runs() < Threshold.TIMED_ROUNDS) {
             warnings.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
-                    + " too few to estimate how much the results vary: use --runs 3 or more.");
+                    + " too few for a time to be a finding: use --runs 3 or more.");
         }
         length(outcome, warnings);
         return warnings;
@@ -46,6 +46,8 @@ final class ReliabilityWarnings {
     private static void length(ComparisonResult outcome, List<String> warnings) {
         List<String> brief = outcome.metrics().stream()
                 .filter(metric -> !ReportLabels.workload(metric).isReadOnly())
+                .filter(metric ->
+                        !metric.equals(Workload.FILLSYNC.id())) // its few writes are as short as the disk allows
                 .filter(metric -> outcome.names().stream()
                         .flatMap(name -> outcome.phases(name, metric).stream())
                         .anyMatch(phase -> phase.operations() / phase.perSecond() < SHORTEST_SECONDS))

@@ -38,25 +38,6 @@ final class ReportLabels {
                 : workload(metric).description();
     }
 
-    /** Returns the verb that verdicts use for a phase. */
-    static String verb(String metric) {
-        if (isWriter(metric)) {
-            return "writes";
-        }
-        return switch (workload(metric)) {
-            case FILLSEQ, FILLSYNC, FILLRANDOM, OVERWRITE -> "writes";
-            case READSEQ -> "scans";
-            case SEEKRANDOM -> "seeks";
-            case DELETERANDOM -> "deletes";
-            case YCSB_A, YCSB_B, YCSB_C, YCSB_D, YCSB_E, YCSB_F -> "runs";
-            default -> "reads";
-        };
-    }
-
-    static String unit(String metric) {
-        return workload(metric) == Workload.READSEQ ? "entries/s" : "ops/s";
-    }
-
     static String whole(double number) {
         return Double.isNaN(number) ? "–" : String.format(Locale.ROOT, "%,.0f", number);
     }

@@ -3,14 +3,18 @@ package kvstore.course.compare.engines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Stream;
-import kvstore.course.compare.engines.ComparisonResult.Entrant;
 import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
+import kvstore.course.compare.engines.ComparisonResult.Entrant;
 
 /** Describes the settings of a comparison. Every report begins with them. */
 final class ReportSettings {
+    private static final String DURABILITY = "durability";
+    private static final String MEMTABLE = "memtable";
+    private static final List<String> TABLE_SETTINGS = List.of("filter", "compression", "compaction", "cache");
+
     private ReportSettings() {}
 
     /** Returns the workload, and then one phrase per topic. Settings that no contender uses are omitted. */
@@ -22,30 +26,30 @@ final class ReportSettings {
             lines.add(load.keys().name().toLowerCase(Locale.ROOT) + " keys");
         }
         List<Entrant> local = outcome.contenders().stream()
-                .filter(entrant -> !entrant.remote())
+                .filter(entrant -> !entrant.remote() && !entrant.isEarlier())
                 .toList();
         if (!local.isEmpty()) {
-            lines.add(durability(local, outcome.load()));
-            lines.add(outcome.machine().fileSystem() + javaOptions(outcome, local.get(0)));
+            shared(local, DURABILITY).ifPresent(mode -> lines.add(durability(mode, local)));
+            lines.add(outcome.machine().fileSystem());
         }
-        List<Entrant> flushing =
-                local.stream().filter(entrant -> entrant.week() >= 2).toList();
-        shared(flushing, "memtable", entrant -> size(entrant.memtableBytes())).forEach(lines::add);
-        List<Entrant> tuned = local.stream()
-                .filter(entrant -> entrant.week() >= 3 && !entrant.isSimple())
-                .toList();
-        List<String> tables = Stream.of(
-                        shared(tuned, "cache", entrant -> size(entrant.cacheBytes())),
-                        shared(tuned, "compaction", Entrant::compaction),
-                        shared(tuned, "compression", Entrant::compression),
-                        shared(tuned, "filter", entrant -> entrant.filterBitsPerKey() + " bits"))
-                .flatMap(Function.identity())
-                .toList();
-        if (!tables.isEmpty()) {
-            lines.add(ReportLabels.list(
-                            tuned.stream().map(Entrant::plainName).distinct().toList()) + ": "
-                    + String.join(", ", tables));
-            lines.add("values " + load.compressiblePercent() + " % compressible");
+        if (!outcome.javaOptions().isEmpty()) {
+            lines.add("Java options " + String.join(" ", outcome.javaOptions()));
+        }
+        shared(local, MEMTABLE).ifPresent(size -> lines.add("memtable " + size));
+        for (String code : local.stream()
+                .filter(entrant -> entrant.week() >= 3)
+                .map(Entrant::code)
+                .distinct()
+                .toList()) {
+            List<Entrant> same = local.stream()
+                    .filter(entrant -> entrant.code().equals(code))
+                    .toList();
+            List<String> tables = TABLE_SETTINGS.stream()
+                    .flatMap(setting -> shared(same, setting).map(value -> setting + " " + value).stream())
+                    .toList();
+            if (!tables.isEmpty()) {
+                lines.add(code + ": " + String.join(", ", tables));
+            }
         }
         outcome.contenders().stream()
                 .filter(Entrant::remote)
@@ -65,46 +69,34 @@ final class ReportSettings {
                 })
                 .distinct()
                 .toList();
-        return String.format(
-                Locale.ROOT,
-                "Workload: put %s with %,d-byte values%s",
-                ReportLabels.sizes(load.sizes()),
-                load.valueBytes(),
-                verbs.isEmpty() ? "" : ", then " + ReportLabels.list(verbs));
+        String data = load.from().isEmpty()
+                ? String.format(
+                        Locale.ROOT,
+                        "with %,d-byte values, %d %% compressible",
+                        load.valueBytes(),
+                        load.compressiblePercent())
+                : "of " + load.from().getFirst().name();
+        return "Put " + ReportLabels.sizes(load.sizes()) + " " + data
+                + (verbs.isEmpty() ? "" : "; " + String.join(", ", verbs));
     }
 
-    private static String javaOptions(ComparisonResult outcome, Entrant entrant) {
-        List<String> options = outcome.runsOf(entrant.name()).stream()
-                .limit(1)
-                .flatMap(run -> run.found().javaArguments().stream())
-                .filter(Comparison::isTuningOption)
-                .toList();
-        return options.isEmpty() ? "" : "; Java options " + String.join(" ", options);
-    }
-
-    private static String durability(List<Entrant> local, LoadSettings load) {
-        String mode = local.get(0).durability();
-        if (mode.equals("sync") || load.workloads().equals(List.of(Workload.FILLSYNC))) {
+    private static String durability(String mode, List<Entrant> local) {
+        if (mode.equals("sync")) {
             return "durability sync: every write waits for an fsync";
         }
-        boolean simpleSyncs = mode.equals("interval") && local.stream().anyMatch(Entrant::isSimple);
-        return "durability " + mode + ": writes do not wait for an fsync"
-                + (load.workloads().contains(Workload.FILLSYNC) ? ", except in fillsync" : "")
-                + (simpleSyncs ? "; the simple engines lack this mode, and fsync every write" : "");
+        boolean othersSync =
+                mode.equals("interval") && local.stream().anyMatch(entrant -> entrant.isSimple() || entrant.isPeer());
+        return "durability " + mode + ": a plain put waits for no fsync"
+                + (othersSync ? "; the simple engines and RocksDB lack this mode, and fsync every write" : "");
     }
 
-    /** Describes a setting of those contenders whose names do not already show it. */
-    private static Stream<String> shared(List<Entrant> entrants, String setting, Function<Entrant, String> value) {
-        return entrants.stream()
+    /** Returns the value of a setting if all contenders agree that have it, and whose names do not already show it. */
+    private static Optional<String> shared(List<Entrant> entrants, String setting) {
+        List<String> values = entrants.stream()
                 .filter(entrant -> !entrant.name().contains(":" + setting + "="))
-                .map(entrant -> setting + " " + value.apply(entrant))
-                .distinct();
-    }
-
-    private static String size(long bytes) {
-        if (bytes % (1 << 20) == 0) {
-            return (bytes >> 20) + "MiB";
-        }
-        return bytes % (1 << 10) == 0 ? (bytes >> 10) + "KiB" : bytes + "B";
+                .flatMap(entrant -> Stream.ofNullable(entrant.settings().get(setting)))
+                .distinct()
+                .toList();
+        return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
     }
 }

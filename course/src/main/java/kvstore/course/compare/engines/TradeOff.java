@@ -1,115 +1,130 @@
 package kvstore.course.compare.engines;
 
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import kvstore.course.compare.engines.TrendMetric.Count;
-import kvstore.course.compare.engines.TrendMetric.Local;
 import kvstore.bench.report.Estimate;
+import kvstore.course.compare.engines.ComparisonResult.Entrant;
+import kvstore.course.compare.findings.Finding;
+import kvstore.course.compare.findings.Finding.Kind;
 
 /**
- * What a contender gains and what it costs against its baseline, at the largest size. In each topic, the first criterion
- * that differs clearly decides, so no topic is both. Times never decide: one near any threshold would come and go
- * between two comparisons.
+ * What a contender gains and what it costs against its baseline, at the largest size. A cause is named only if it is the
+ * one difference between the two.
  */
-record TradeOff(String title, List<Finding> findings) {
-    static final String LEGEND =
-            "A gain or cost is named if a count differs by at least 25 % at the largest size. Times"
-                    + " vary between runs, and so decide none.";
-
-    /** A get of a missing key that reads fewer files has met only a filter's false positives. */
-    static final double FEW_FILES = 0.5;
-
-    private static final double FACTOR = 1.25;
-
-    /** @param evidence the contender's value and the baseline's, such as {@code 3 vs 18 tables (6×)} */
-    record Finding(boolean gain, Topic topic, String evidence, Cause cause) {
-        String kind() {
-            return gain ? "gain" : "cost";
+record TradeOff(ComparisonResult outcome, Pair pair) {
+    /** Returns the heading, which ends with the lesson's chapter if there is a {@link #lesson}. */
+    String title() {
+        List<String> settings = differingSettings();
+        Lesson step = pair.step();
+        if (step != null) {
+            String change = settings.isEmpty()
+                    ? own().code() + " against " + base().code()
+                    : change(settings.getFirst()) + " against " + valueIn(base(), settings.getFirst());
+            return step.title() + " (" + change + "), " + step.chapter();
         }
+        String title = pair.contender() + " against " + pair.baseline();
+        if (cause().isPresent()) {
+            return title + ", caused by " + change(cause().get())
+                    + lesson().map(lesson -> ", " + lesson.chapter()).orElse("");
+        }
+        if (settings.size() > 1 && isSameCode()) {
+            return title + " (no single cause: " + ReportLabels.list(settings) + " differ)";
+        }
+        return settings.isEmpty()
+                        || own().week() != base().week()
+                        || own().isSimple() != base().isSimple()
+                        || base().isPeer()
+                ? title
+                : title + " (also another " + ReportLabels.list(settings) + ")";
     }
 
-    /** @param minDifference smaller differences depend on where the last flush or compaction happened to end */
-    private record Criterion(TrendMetric metric, String unit, double minDifference) {
-        boolean favours(Estimate better, Estimate worse) {
-            double low = better.value().doubleValue();
-            double high = worse.value().doubleValue();
-            return better.isBelow(worse) && high >= low * FACTOR && high - low > minDifference;
-        }
+    /** Returns the lesson that explains the cause. */
+    Optional<Lesson> lesson() {
+        return Optional.ofNullable(pair.step())
+                .or(() -> cause().flatMap(
+                                setting -> Lesson.of(setting, valueIn(own(), setting), valueIn(base(), setting))));
     }
 
-    enum Topic {
-        MEMORY,
-        RECOVERY,
-        GETS,
-        SCANS,
-        WRITES,
-        SPACE;
-
-        private List<Criterion> criteria() {
-            return switch (this) {
-                case MEMORY -> List.of(new Criterion(Local.HEAP, "MB of heap", 0.3));
-                case RECOVERY -> List.of(new Criterion(Count.RECOVERY_READS, "MB read", 1));
-                case GETS ->
-                    List.of(
-                            new Criterion(Count.FILES_PER_GET, "files read", 0.5),
-                            new Criterion(Count.FILES_PER_MISS, "files if missing", FEW_FILES),
-                            new Criterion(Count.SEARCHED, "tables to search", 3));
-                case SCANS -> List.of(new Criterion(Count.FILES_PER_SEEK, "files read", 3));
-                case WRITES ->
-                    List.of(new Criterion(Count.WRITTEN, "bytes/byte", 0), new Criterion(Count.FSYNCS, "fsyncs", 20));
-                case SPACE -> List.of(new Criterion(Count.SPACE, "bytes/byte", 0));
-            };
-        }
-
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+    /** Returns the setting that is the only difference. */
+    private Optional<String> cause() {
+        List<String> settings = differingSettings();
+        return isSameCode() && settings.size() == 1 ? Optional.of(settings.getFirst()) : Optional.empty();
     }
 
-    /** Compares each contender with its {@link Baselines}. The gains come first. */
-    static List<TradeOff> of(ComparisonResult outcome) {
-        return Baselines.of(outcome.names().stream().map(outcome::entrant).toList()).stream()
-                .map(pair -> new TradeOff(
-                        title(pair, outcome.load()),
-                        Stream.of(Topic.values())
-                                .flatMap(topic -> finding(outcome, pair, topic).stream())
-                                .sorted(Comparator.comparing(finding -> !finding.gain()))
-                                .toList()))
+    /** The code of an earlier comparison may have changed since, although its name has not. */
+    private boolean isSameCode() {
+        return own().code().equals(base().code()) && !base().isEarlier();
+    }
+
+    private List<String> differingSettings() {
+        return own().settings().keySet().stream()
+                .filter(setting -> base().settings().containsKey(setting))
+                .filter(setting -> !valueIn(own(), setting).equals(valueIn(base(), setting)))
                 .toList();
     }
 
-    /** No count shows the processor time of compression, which makes week 3 slower although it reads fewer files. */
-    private static String title(Baselines.Pair pair, LoadSettings load) {
-        String title = pair.contender().name() + " against " + pair.baseline().name();
-        return pair.contender().engine().equals("simple-leveled")
-                        && pair.baseline().week() < 3
-                ? title + " (it compresses values by " + load.compressiblePercent() + " %, which slows puts and reads)"
-                : title;
+    private String change(String setting) {
+        return setting + "=" + valueIn(own(), setting);
     }
 
-    private static Optional<Finding> finding(ComparisonResult outcome, Baselines.Pair pair, Topic topic) {
-        int size = outcome.load().sizes().size() - 1;
-        for (Criterion criterion : topic.criteria()) {
-            Optional<Estimate> own =
-                    criterion.metric().estimate(outcome, pair.contender().name(), size);
-            Optional<Estimate> base =
-                    criterion.metric().estimate(outcome, pair.baseline().name(), size);
-            if (own.isEmpty() || base.isEmpty()) {
-                continue;
-            }
-            boolean gain = criterion.favours(own.get(), base.get());
-            if (gain || criterion.favours(base.get(), own.get())) {
-                Optional<String> ratio =
-                        gain ? base.get().times(own.get()) : own.get().times(base.get());
-                String evidence = own.get().digits() + " vs " + base.get().digits() + " " + criterion.unit()
-                        + ratio.map(times -> " (" + times + ")").orElse("");
-                return Optional.of(new Finding(gain, topic, evidence, Cause.of(pair, topic, criterion.metric(), gain)));
+    private static String valueIn(Entrant entrant, String setting) {
+        return Objects.requireNonNull(entrant.settings().get(setting));
+    }
+
+    /** Returns the gains, and then the costs. A step that has missed its aim begins with that. */
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        for (Metric metric : Metric.outcomes(outcome)) {
+            Optional<Estimate> own = metric.estimate(outcome, pair.contender(), outcome.largest());
+            Optional<Estimate> base = metric.estimate(outcome, pair.baseline(), outcome.largest());
+            Kind kind = kind(metric);
+            boolean isAim = pair.step() != null && pair.step().aim().equals(metric);
+            if (own.isPresent() && base.isPresent() && (kind != Kind.NONE || isAim)) {
+                findings.add(new Finding(kind, metric.title(), evidence(metric, kind, own.get(), base.get())));
             }
         }
-        return Optional.empty();
+        findings.sort(Finding.GAINS_FIRST);
+        return findings;
+    }
+
+    Kind kind(Metric metric) {
+        List<Double> own = metric.rounds(outcome, pair.contender(), outcome.largest());
+        List<Double> base = metric.rounds(outcome, pair.baseline(), outcome.largest());
+        boolean isLower = metric.threshold().isBelow(own, base);
+        if (!isLower && !metric.threshold().isBelow(base, own)) {
+            return Kind.NONE;
+        }
+        return isLower != (metric == Metric.Count.CAPACITY) ? Kind.GAIN : Kind.COST;
+    }
+
+    private String evidence(Metric metric, Kind kind, Estimate own, Estimate base) {
+        if (metric == Metric.Count.CAPACITY) {
+            return metric.cell(outcome, pair.contender(), outcome.largest()) + " vs "
+                    + metric.cell(outcome, pair.baseline(), outcome.largest()) + " MB in a heap of " + HeapProbe.HEAP_MB
+                    + " MiB";
+        }
+        StringBuilder text = new StringBuilder(
+                kind == Kind.NONE
+                        ? Finding.values(own, base, metric.unit())
+                        : Finding.evidence(own, base, metric.unit()));
+        for (Metric.Count count : metric.explanations()) {
+            if (kind(count) == kind) { // a count that points the other way explains nothing
+                count.estimate(outcome, pair.contender(), outcome.largest())
+                        .flatMap(one -> count.estimate(outcome, pair.baseline(), outcome.largest())
+                                .map(other -> count.explanation(Finding.values(one, other, ""))))
+                        .ifPresent(explanation -> text.append("; ").append(explanation));
+            }
+        }
+        return text.toString();
+    }
+
+    private Entrant own() {
+        return outcome.entrant(pair.contender());
+    }
+
+    private Entrant base() {
+        return outcome.entrant(pair.baseline());
     }
 }

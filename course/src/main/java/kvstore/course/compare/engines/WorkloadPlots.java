@@ -21,6 +21,8 @@ final class WorkloadPlots {
     private static final List<Double> ONE_IN =
             List.of(1.25, 2.0, 4.0, 10.0, 20.0, 40.0, 100.0, 200.0, 400.0, 1e3, 2e3, 4e3, 1e4, 1e5);
 
+    private static final int MIN_SLICES = 8;
+
     private final ComparisonResult outcome;
     private final List<String> names;
     private final HtmlPage page;
@@ -36,8 +38,22 @@ final class WorkloadPlots {
             if (outcome.typical(names.get(0), metric).isTimedByOperation()) {
                 percentiles(metric);
             }
-            names.forEach(name -> throughput(metric, name));
+            names.stream().filter(name -> hasCourse(metric, name)).forEach(name -> throughput(metric, name));
         });
+    }
+
+    /** Returns whether a run has enough slices for a line, on a time axis that the slowest contender determines. */
+    private boolean hasCourse(String metric, String name) {
+        WorkloadResult phase = outcome.typical(name, metric);
+        return phase.timeline().stream().filter(rate -> rate >= 0).count() >= MIN_SLICES
+                && phase.wallMillis() * MIN_SLICES >= longestMillis(metric);
+    }
+
+    private double longestMillis(String metric) {
+        return names.stream()
+                .mapToDouble(any -> outcome.typical(any, metric).wallMillis())
+                .max()
+                .orElse(1);
     }
 
     private void percentiles(String metric) {
@@ -100,10 +116,6 @@ final class WorkloadPlots {
                 .mapToDouble(Double::doubleValue)
                 .max()
                 .orElse(1);
-        double millis = names.stream()
-                .mapToDouble(any -> outcome.typical(any, metric).wallMillis())
-                .max()
-                .orElse(1);
         List<TimePlot.Lane> lanes = new ArrayList<>();
         for (EventMarker.Kind kind : EventMarker.Kind.values()) {
             List<EventMarker> marks =
@@ -117,7 +129,7 @@ final class WorkloadPlots {
         String title = name + ", " + ReportLabels.title(metric) + ": throughput over time";
         TimePlot plot = new TimePlot(
                 title,
-                millis,
+                longestMillis(metric),
                 Math.max(most, 1),
                 phase.sliceMillis(),
                 phase.timeline(),

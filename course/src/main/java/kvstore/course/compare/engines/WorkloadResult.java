@@ -81,11 +81,6 @@ record WorkloadResult(
         return now.getEpochSecond() * 1e3 + now.getNano() / 1e6;
     }
 
-    /** Returns the increase of an engine statistic during this phase, or 0 if the engine does not have it. */
-    long grown(String stat) {
-        return after.getOrDefault(stat, 0L) - before.getOrDefault(stat, 0L);
-    }
-
     boolean isTimedByOperation() {
         return !percentiles.isEmpty();
     }

@@ -1,9 +1,8 @@
 /**
- * Comparative benchmark of this project's engines, with every result checked.
- * {@link kvstore.course.compare.engines.LoadSettings} defines the work for all engines.
- * {@link kvstore.course.compare.engines.MeasuredProcess} runs it on one engine in a separate JVM and checks the results against
- * a {@link kvstore.bench.workload.ReferenceModel}. {@link kvstore.course.compare.engines.Comparison} starts those processes and
- * collects a {@link kvstore.course.compare.engines.ComparisonResult}, from which the tables, verdicts and pages are rendered.
+ * Comparative benchmark of engines, with every result checked. {@code LoadSettings} defines the work for all of them.
+ * {@code MeasuredProcess} runs it on one engine in a separate JVM. {@code Comparison} starts those processes and collects
+ * a {@code ComparisonResult}. {@code Metric} reads each quantity from that, {@code TradeOff} derives the findings, and
+ * {@code ComparisonText} and {@code ComparisonPage} render them.
  *
  * <p><b>Threads.</b> Not thread-safe.
  *

@@ -4,34 +4,43 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import kvstore.Durability;
+import kvstore.StoreOptions;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
+import kvstore.cli.command.Engines;
+import kvstore.course.compare.engines.ComparisonResult.Entrant;
+import kvstore.course.compare.engines.ComparisonResult.Run;
 import org.HdrHistogram.Histogram;
 
-/** Builder of synthetic benchmark outcomes. */
+/** Builder of synthetic results. A setter applies to the contenders that follow it. */
 final class ComparisonResults {
     static final String LONGEST_NAME = "leveled:compaction=tiered";
 
-    private final List<ComparisonResult.Run> runs = new ArrayList<>();
+    private static final int KEYS = 1_000_000;
+
+    private final List<Run> runs = new ArrayList<>();
     private final List<Counts> counts = new ArrayList<>();
-    private final List<String> names = new ArrayList<>();
-    private final Map<String, Long> after = new HashMap<>();
+    private final List<Entrant> entrants = new ArrayList<>();
+    private final Map<String, Integer> stored = new HashMap<>();
+    private final Map<String, Long> wrongInWarmUp = new HashMap<>();
     private Workload workload = Workload.FILLRANDOM;
+    private Durability durability = Durability.OS;
+    private String fileSystem = "ext4";
     private double load = 0.1;
     private double otherLoad;
     private double filesPerSeek;
-    private double filesPerMiss;
+    private double space = 2;
+    private double filled = 1.04;
+    private int storedMegabytes = -1;
     private boolean assertions;
     private long wrong;
-    private double collectorMillis;
-    private double untimedMillis;
-    private String durability = "os";
-    private String fileSystem = "ext4";
     private int threads = 1;
 
-    /** Replaces the default write workload with a read workload. */
+    /** Replaces the default write workload. */
     ComparisonResults reading(Workload other) {
         workload = other;
         return this;
@@ -47,14 +56,20 @@ final class ComparisonResults {
         return this;
     }
 
-    /** Sets a count of the following contenders. */
     ComparisonResults filesPerSeek(double files) {
         filesPerSeek = files;
         return this;
     }
 
-    ComparisonResults filesPerMiss(double files) {
-        filesPerMiss = files;
+    /** Sets the bytes on disk per byte, at the end and after the fill. */
+    ComparisonResults space(double atEnd, double afterFill) {
+        space = atEnd;
+        filled = afterFill;
+        return this;
+    }
+
+    ComparisonResults stores(int megabytes) {
+        storedMegabytes = megabytes;
         return this;
     }
 
@@ -78,59 +93,55 @@ final class ComparisonResults {
         return this;
     }
 
-    ComparisonResults durability(String mode) {
+    ComparisonResults durability(Durability mode) {
         durability = mode;
         return this;
     }
 
-    /** Sets the garbage collection time of the following contenders. Each runs a million operations. */
-    ComparisonResults collected(double millis) {
-        collectorMillis = millis;
-        return this;
+    /** A name that starts with {@code localhost} is a remote store. */
+    private Entrant entrant(String name) {
+        if (name.startsWith("localhost")) {
+            return new Entrant(name, name, Map.of(), name, 4, true, "os", 0, 0, "", "", 0);
+        }
+        Entrant ours = Entrant.of(contender(name.replaceFirst("^my-", ""), durability));
+        return new Entrant(
+                name, name.split(":", -1)[0], ours.settings(), ours.engine(), ours.week(), false, "", 0, 0, "", "", 0);
     }
 
-    /** Sets the time that the following contenders spend on checking results. */
-    ComparisonResults untimed(double millis) {
-        untimedMillis = millis;
-        return this;
+    static Contender contender(String name, Durability durability) {
+        String[] parts = name.split("[:=]", -1);
+        Target target = parts[0].equals(Target.RocksDb.NAME)
+                ? new Target.RocksDb()
+                : new Target.Engine(Engines.named(parts[0]));
+        StoreOptions options = StoreOptions.defaults()
+                .withDurability(durability)
+                .withMemtableBytes(4 << 20)
+                .withBlockCacheBytes(8 << 20);
+        Contender contender = new Contender(name, target, options);
+        for (int at = 1; at < parts.length; at += 2) {
+            contender = contender.with(parts[at], parts[at + 1]);
+        }
+        return contender;
     }
 
-    /** Derives the week from the name. A name that starts with {@code localhost} is a remote store. */
-    private ComparisonResult.Entrant entrant(String name) {
-        boolean remote = name.startsWith("localhost");
-        int week = remote ? 4 : name.contains("map") ? 1 : name.contains("leveled") ? 3 : 2;
-        long memtable = name.contains(":memtable=1MB") ? 1 << 20 : 4 << 20;
-        return new ComparisonResult.Entrant(
-                name,
-                name.replaceFirst("^my-", "").replaceFirst(":.*", ""),
-                week,
-                remote,
-                durability,
-                memtable,
-                8 << 20,
-                "leveled",
-                "lz4",
-                name.contains(":filter=0") ? 0 : 10);
-    }
-
-    /** Sets a statistic that the next contender's engine reports after the workload. */
-    ComparisonResults stat(String name, long value) {
-        after.put(name, value);
-        return this;
-    }
-
-    /** Adds a contender with one run per rate. The workload is {@code fillrandom} unless another was set. */
+    /** Adds a contender with one run for each number of operations per second. */
     ComparisonResults contender(String name, double... rates) {
-        names.add(name);
-        if (!entrant(name).remote()) {
-            counts.add(new Counts(name, 1_000_000, 3, 0.001, 2, 0, 0, filesPerMiss, filesPerSeek, -1, -1, 0));
+        entrants.add(entrant(name));
+        wrongInWarmUp.put(name, 0L);
+        if (storedMegabytes >= 0) {
+            stored.put(name, storedMegabytes);
+        }
+        if (!entrants.getLast().remote()) {
+            counts.add(counts(name, KEYS, space, filled, filesPerSeek));
         }
         for (int run = 0; run < rates.length; run++) {
-            runs.add(new ComparisonResult.Run(
-                    name, run, found(rates[run]), new RecoveryResult(12, 0, 12, -1), List.of()));
+            runs.add(new Run(name, run, found(rates[run]), new RecoveryResult(12, 0, 12, -1, -1), List.of(), -1));
         }
-        after.clear();
         return this;
+    }
+
+    private static Counts counts(String name, int keys, double space, double filled, double filesPerSeek) {
+        return new Counts(name, keys, 3, 0.001, space, filled, 0, 0, 0, 0, filesPerSeek, -1, -1, -1, 0);
     }
 
     private ProcessResults found(double rate) {
@@ -140,27 +151,29 @@ final class ComparisonResults {
         }
         WorkloadResult phase = new WorkloadResult(
                 workload.id(),
-                1_000_000,
+                KEYS,
                 0,
-                1e9 / rate + untimedMillis,
+                1e9 / rate,
                 rate,
                 100,
                 WorkloadResult.percentiles(nanos),
                 WorkloadResult.encoded(nanos),
                 10,
-                List.of(rate, -1.0, rate),
+                Stream.generate(() -> rate)
+                        .limit(workload.isReadOnly() ? 1 : 10)
+                        .toList(),
                 List.of(EventMarker.of(EventMarker.Kind.FLUSH, 100, 300)),
                 Map.of(),
-                Map.copyOf(after),
-                collectorMillis,
+                Map.of(),
+                0,
                 workload == Workload.FILLRANDOM ? 116_000_000 : 0,
                 wrong);
         return new ProcessResults(
                 List.of(phase),
                 assertions,
                 List.of(),
-                Map.of("peakAnonymousBytes", 5e8),
-                Map.copyOf(after),
+                Map.of(),
+                Map.of(),
                 216,
                 58,
                 100,
@@ -175,49 +188,65 @@ final class ComparisonResults {
     /** Combines outcomes of the same contenders into one with sizes of 1,000 keys, 2,000 keys and so on. */
     static ComparisonResult growing(ComparisonResult... bySize) {
         ComparisonResult largest = bySize[bySize.length - 1];
-        List<ComparisonResult.Run> runs = new ArrayList<>();
-        for (ComparisonResult.Run run : largest.done()) {
-            List<ComparisonResult.Run> smaller = Stream.of(bySize)
+        List<Run> runs = new ArrayList<>();
+        for (Run run : largest.done()) {
+            List<Run> smaller = Stream.of(bySize)
                     .limit(bySize.length - 1)
                     .map(outcome -> outcome.runsOf(run.contender()).get(run.run()))
                     .toList();
-            runs.add(new ComparisonResult.Run(run.contender(), run.run(), run.found(), run.recovered(), smaller));
+            runs.add(new Run(run.contender(), run.run(), run.found(), run.recovered(), smaller, -1));
         }
         List<Integer> sizes =
                 Stream.iterate(1_000, size -> size + 1_000).limit(bySize.length).toList();
-        LoadSettings load = new LoadSettings(
-                largest.load().workloads(), 1_000 * bySize.length, 100, 1, 0, KeyChoice.USUAL, 7, sizes);
         List<Counts> counts = new ArrayList<>();
         for (int size = 0; size < bySize.length; size++) {
             for (Counts one : bySize[size].counts()) {
-                counts.add(new Counts(
-                        one.contender(), sizes.get(size), 3, 0.001, 2, 0, 0, 0, one.filesPerSeek(), -1, -1, 0));
+                counts.add(counts(one.contender(), sizes.get(size), one.diskPerByte(), 1, one.filesPerSeek()));
             }
         }
         return new ComparisonResult(
                 largest.command(),
-                load,
+                load(largest.load().workloads(), sizes, 1, List.of()),
                 largest.machine(),
+                List.of(),
                 largest.contenders(),
                 largest.runs(),
                 runs,
                 List.of(),
                 counts,
                 Map.of(),
+                largest.wrongInWarmUp(),
                 0);
+    }
+
+    static LoadSettings load(List<Workload> workloads, List<Integer> sizes, int threads, List<Probe> probes) {
+        return new LoadSettings(
+                workloads, sizes.getLast(), 100, threads, 0, KeyChoice.USUAL, 7, sizes, probes, List.of());
     }
 
     ComparisonResult outcome() {
         return new ComparisonResult(
                 "./kv compare",
-                new LoadSettings(List.of(workload), 1_000_000, 100, threads, 0, KeyChoice.USUAL, 7, List.of(1_000_000)),
-                new MachineInfo("a processor", 2, 8L << 30, "Linux", fileSystem, "Java 17", load),
-                names.stream().map(this::entrant).toList(),
-                runs.stream().mapToInt(ComparisonResult.Run::run).max().orElse(0) + 1,
-                runs,
+                load(List.of(workload), List.of(KEYS), threads, stored.isEmpty() ? List.of() : List.of(Probe.FILLHEAP)),
+                new MachineInfo("a processor", 2, 8L << 30, "Linux", fileSystem, "Java 25", load),
                 List.of(),
-                counts,
-                Map.of(),
+                List.copyOf(entrants),
+                runs.stream().mapToInt(Run::run).max().orElse(0) + 1,
+                List.copyOf(runs),
+                List.of(),
+                List.copyOf(counts),
+                Map.copyOf(stored),
+                Map.copyOf(wrongInWarmUp),
                 otherLoad);
+    }
+
+    /** Returns what the terminal shows. */
+    String text() {
+        return text(new Report(outcome(), List.of()), false);
+    }
+
+    static String text(Report report, boolean details) {
+        return ComparisonText.counts(report, UnaryOperator.identity())
+                + ComparisonText.summary(report, details, UnaryOperator.identity());
     }
 }

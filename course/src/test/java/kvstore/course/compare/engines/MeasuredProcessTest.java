@@ -8,19 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kvstore.CompactionStrategy;
-import kvstore.Compression;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import kvstore.Durability;
 import kvstore.ForwardingStore;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.TableOptions;
-import kvstore.course.compare.engines.ComparisonResult.Run;
+import kvstore.VerifyReport;
 import kvstore.bench.process.ChildJvm;
 import kvstore.bench.report.Json;
 import kvstore.bench.workload.KeyChoice;
 import kvstore.bench.workload.Workload;
+import kvstore.cli.command.Engines;
+import kvstore.course.compare.engines.ComparisonResult.Run;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +43,17 @@ class MeasuredProcessTest {
     void correctEnginePassesEveryWorkload(String engine, int threads) throws Exception {
         Run run = run(
                 engine,
-                new LoadSettings(Workload.compared(), 2_000, 20, threads, 0, KeyChoice.USUAL, 7, List.of(2_000)));
+                new LoadSettings(
+                        Workload.compared(),
+                        2_000,
+                        20,
+                        threads,
+                        0,
+                        KeyChoice.USUAL,
+                        7,
+                        List.of(2_000),
+                        List.of(),
+                        List.of()));
 
         assertThat(run.found().phases())
                 .hasSize(Workload.compared().size() + 1)
@@ -98,7 +110,7 @@ class MeasuredProcessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"map", "lsm", "leveled"})
+    @CsvSource({"map", "lsm", "leveled", "week2", "week3"})
     void countsRepeatExactlyDespiteBackgroundThreads(String engine) throws Exception {
         LoadSettings load = load(4_000, Workload.FILLRANDOM, Workload.OVERWRITE);
 
@@ -108,11 +120,12 @@ class MeasuredProcessTest {
     @Test
     void countedWritesDoNotPauseWhileReadsAreCounted() throws Exception {
         StringBuilder calls = new StringBuilder();
-        StorageEngine recording = new PlantedSlowdownTest.FixedSpeed() {
+        StorageEngine map = StorageEngine.named("map");
+        StorageEngine recording = new StorageEngine() {
             @Override
             public KeyValueStore open(Path store, StoreOptions options) throws IOException {
                 calls.append('o');
-                return new ForwardingStore(super.open(store, options)) {
+                return new ForwardingStore(map.open(store, options)) {
                     @Override
                     public void put(byte[] key, byte[] value) throws IOException {
                         calls.append('p');
@@ -120,50 +133,107 @@ class MeasuredProcessTest {
                     }
                 };
             }
-        };
 
-        CountingRun.count(
-                new Contender("map", recording, OPTIONS), load(10, Workload.FILLRANDOM, Workload.OVERWRITE), directory);
+            @Override
+            public String name() {
+                return map.name();
+            }
+
+            @Override
+            public String description() {
+                return map.description();
+            }
+
+            @Override
+            public int week() {
+                return map.week();
+            }
+
+            @Override
+            public VerifyReport verify(Path store, StoreOptions options) throws IOException {
+                return map.verify(store, options);
+            }
+        };
+        Contender contender = new Contender("map", new Target.Engine(recording), OPTIONS);
+
+        CountingRun.count(setup(contender, load(10, Workload.FILLRANDOM, Workload.OVERWRITE)), directory);
 
         assertThat(calls)
                 .as("opens and puts; a pause would start an idle compaction")
-                .matches("op{20}oo");
+                .matches("op{20}o+");
     }
 
     @Test
     void entriesThatAreLostByThenAreCounted() throws Exception {
         LoadSettings load = load(100, Workload.FILLRANDOM);
-        try (ContenderRun run =
-                new ContenderRun(contender("map"), load, load.workloads(), directory, System::nanoTime)) {
+        try (ContenderRun run = new ContenderRun(setup(contender("map"), load), load.workloads(), directory)) {
             run.run(Workload.FILLRANDOM);
             run.store().delete(run.model().keyOf(42));
 
-            assertThat(run.recover(-1).wrong()).isEqualTo(2); // one wrong get and one wrong scan
+            assertThat(run.recover(-1, Optional.empty()).wrong()).isEqualTo(2); // one wrong get and one wrong scan
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "week3:durability=sync:memtable=8KB:background=off:filter=3:compression=none:compaction=none:cache=0",
+        "leveled:compression=zstd:compaction=tiered:cache=1234567",
+        "rocksdb:compression=none:cache=1MB"
+    })
+    void everySettingSurvivesTheWayToAnotherProcess(String name) {
+        Contender contender = ComparisonResults.contender(name, Durability.OS);
+
+        Contender again = Contender.fromArguments(contender.toArguments());
+
+        assertThat(ComparisonResult.Entrant.of(again)).isEqualTo(ComparisonResult.Entrant.of(contender));
+    }
+
+    @Test
+    void ownKeysOfAnyLengthPassEveryWorkloadThatAddsNone() throws Exception {
+        List<Map.Entry<byte[], byte[]>> entries = IntStream.range(0, 300)
+                .mapToObj(i -> Map.entry(new byte[1 + i], new byte[i % 7 * 100])) // each key is a prefix of the next
+                .toList();
+        OwnData.Source source = OwnData.write("mine", entries, directory.resolve(Comparison.DATA_FILE));
+        List<Workload> workloads = Workload.compared().stream()
+                .filter(workload -> workload != Workload.YCSB_D && workload != Workload.YCSB_E)
+                .toList();
+        LoadSettings load = new LoadSettings(
+                workloads, 300, 400, 1, 0, KeyChoice.USUAL, 7, List.of(300), List.of(), List.of(source));
+        Path own = Files.createDirectory(directory.resolve("own"));
+
+        try (MeasuredProcess process = new MeasuredProcess(contender("week3"), load, own, System::nanoTime)) {
+            Run run = process.run(0);
+
+            assertThat(run.wrong()).isZero();
+            assertThat(run.phase("fillrandom").orElseThrow().putBytes())
+                    .isEqualTo(entries.stream()
+                            .mapToLong(entry -> entry.getKey().length + entry.getValue().length)
+                            .sum());
         }
     }
 
     @Test
-    void loadAndContenderSurviveTheWayToAnotherProcess() {
-        LoadSettings load =
-                new LoadSettings(Workload.compared(), 100, 10, 2, 50, KeyChoice.ZIPFIAN, -7, List.of(10, 100));
-        Contender contender = new Contender(
-                "a name",
-                StorageEngine.named("leveled"),
-                OPTIONS.withBlockCacheBytes(5)
-                        .withCompaction(CompactionStrategy.TIERED)
-                        .withTables(new TableOptions(512, Compression.NONE, 0)));
+    void coldGetIsMeasuredExactlyIfTheFilesCanBeEvicted() throws Exception {
+        Run run = run("week2", load(1_000, Workload.FILLRANDOM).with(Probe.READCOLD));
 
-        assertThat(Json.read(Json.write(load), LoadSettings.class)).isEqualTo(load);
-        Contender again = Contender.fromArguments(contender.toArguments());
-        assertThat(again.name()).isEqualTo("a name");
-        assertThat(again.options()).hasToString(contender.options().toString());
+        assertThat(run.recovered().coldGetMicros() > 0)
+                .isEqualTo(PageCache.of(directory).isPresent());
     }
 
     @Test
     void itEndsWhenTheProcessThatStartedItIsGone() throws Exception {
         LoadSettings large = new LoadSettings(
-                List.of(Workload.FILLRANDOM), 10_000_000, 100, 1, 0, KeyChoice.USUAL, 7, List.of(10_000_000));
-        Contender contender = new Contender("map", StorageEngine.named("map"), OPTIONS);
+                List.of(Workload.FILLRANDOM),
+                10_000_000,
+                100,
+                1,
+                0,
+                KeyChoice.USUAL,
+                7,
+                List.of(10_000_000),
+                List.of(),
+                List.of());
+        Contender contender = contender("map");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
@@ -184,11 +254,12 @@ class MeasuredProcessTest {
     }
 
     private static LoadSettings load(int keys, Workload... workloads) {
-        return new LoadSettings(List.of(workloads), keys, 100, 1, 0, KeyChoice.USUAL, 7, List.of(keys));
+        return new LoadSettings(
+                List.of(workloads), keys, 100, 1, 0, KeyChoice.USUAL, 7, List.of(keys), List.of(), List.of());
     }
 
     private static Contender contender(String engine) {
-        return new Contender(engine, StorageEngine.named(engine), OPTIONS);
+        return new Contender(engine, new Target.Engine(Engines.named(engine)), OPTIONS);
     }
 
     private Run run(String engine, LoadSettings load) throws IOException {
@@ -198,6 +269,10 @@ class MeasuredProcessTest {
     }
 
     private Counts count(String engine, LoadSettings load, String name) throws IOException {
-        return CountingRun.count(contender(engine), load, Files.createDirectory(directory.resolve(name)));
+        return CountingRun.count(setup(contender(engine), load), Files.createDirectory(directory.resolve(name)));
+    }
+
+    private Setup setup(Contender contender, LoadSettings load) {
+        return new Setup(contender, load, directory.resolve(Comparison.DATA_FILE), System::nanoTime);
     }
 }

@@ -2,174 +2,140 @@ package kvstore.course.compare.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import kvstore.Durability;
 import kvstore.bench.report.Json;
 import kvstore.bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ReportsTest {
-    private static final ComparisonResult TWO = new ComparisonResults()
-            .contender("map", 200e3, 210e3, 220e3)
-            .contender(ComparisonResults.LONGEST_NAME, 100e3, 105e3, 110e3)
-            .outcome();
+    private static final String DOCS = "../docs/";
+    private static final Report TWO = report(new ComparisonResults()
+            .contender("leveled", 200e3, 210e3, 220e3)
+            .contender(ComparisonResults.LONGEST_NAME, 50e3, 52.5e3, 55e3));
 
-    @Test
-    void tableAndSummaryAgreeOnEachCost() {
-        ComparisonResult outcome = new ComparisonResults().contender("map", 1).outcome();
-
-        assertThat(text(outcome)).containsPattern("map +3.0 +– +2.0 +0.0 +12 ");
-        assertThat(ComparisonText.summary(outcome, UnaryOperator.identity()))
-                .containsPattern("bytes written per byte +3\n")
-                .containsPattern("disk bytes per byte +2\n")
-                .containsPattern("recovery, ms +12 ±\\?");
+    private static Report report(ComparisonResults results) {
+        return new Report(results.outcome(), List.of());
     }
 
     @Test
-    void terminalOfEightyColumnsShowsAllOfIt() {
-        String text = ComparisonText.details(TWO, UnaryOperator.identity());
+    void terminalOfEightyColumnsShowsTheDetailsEvenWithSignsSpelledOut() {
+        String text = ComparisonText.summary(
+                TWO, true, signs -> signs.replace("±", "+-").replace("×", "times"));
 
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
         assertThat(text)
-                .containsPattern("map +210,000 +±10,000 +500 +990 +999 +100\n")
-                .containsPattern("map +3.0 +– +2.0 +0.0 +12 +300 correct\n");
+                .containsPattern("leveled +210,000 \\+-10,000 +500 +990 +999 +100\n")
+                .doesNotContain("±", "×");
     }
 
     @Test
-    void valuesWiderThanTheirColumnStaySeparated() {
-        ComparisonResult outcome =
-                new ComparisonResults().contender("tenletters", 1.2e9).outcome();
+    void wrongAnswersAreNotKeptBackAndYieldNoFindings() {
+        Report wrong = report(
+                new ComparisonResults().contender("map", 9, 9, 9).wrong(3).contender("lsm", 1, 1, 1));
 
-        assertThat(ComparisonText.details(outcome, UnaryOperator.identity())).contains("tenletters 1,200,000,000 ");
+        assertThat(List.of(ComparisonPage.markdown(wrong, DOCS, "x.svg"), ComparisonPage.html(wrong, DOCS)))
+                .allSatisfy(page -> assertThat(page).contains("some were wrong").doesNotContain("Gains and costs"));
     }
 
-    /** The length of the name moves the line breaks of the verdict, which contains ×. */
+    @Test
+    void pageBeginsWithTheFindingsAndPlotsOnlyThemWithTheirUncertainty() {
+        String page = ComparisonPage.html(TWO, DOCS);
+        String top = page.substring(0, page.indexOf("All outcomes"));
+
+        assertThat(top)
+                .containsSubsequence("Gains and costs", "cost in put", "<figcaption>put, µs", "class=\"spread\"")
+                .containsOnlyOnce("<figure>");
+    }
+
+    @Test
+    void eachQuantityHasOneValueInTheFindingThePlotAndTheTable() {
+        String page = ComparisonPage.html(TWO, DOCS);
+
+        assertThat(page).contains("put: 19.0 vs 4.76 µs", ">19.0 ±1.0</text>", "<td>19.0 ±1.0</td>");
+        assertThat(Pattern.compile("<tr><td>([^<]*)").matcher(page).results().map(row -> row.group(1)))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void bothPagesLinkTheChapterOfACause() {
+        assertThat(ComparisonPage.html(TWO, DOCS))
+                .contains("<a href=\"../docs/week3/05-tiered-compaction.md\">chapter 3.5</a>");
+        assertThat(ComparisonPage.markdown(TWO, DOCS, "x.svg"))
+                .contains("[chapter 3.5](../docs/week3/05-tiered-compaction.md)", "](x.svg)", "Made by `./kv compare`");
+        assertThat(ComparisonPage.chart(TWO)).contains(">" + ComparisonResults.LONGEST_NAME + "<", ">19.0 ±1.0<");
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {5, 6, 7, 8, 9, 10})
-    void signsThatAreSpelledOutFitTheTerminalToo(int length) {
-        ComparisonResult outcome = new ComparisonResults()
-                .contender("map", 300, 310, 320)
-                .stat("writers_held", 9_000_000)
-                .contender("l".repeat(length), 100, 100, 100)
-                .outcome();
-
-        String text = ComparisonText.details(
-                outcome, signs -> signs.replace("±", "+-").replace("×", "times"));
-
-        assertThat(text).contains(" +-", "times ").doesNotContain("±", "×");
-        assertThat(text.lines()).allMatch(line -> line.length() <= 80);
+    @EnumSource
+    void chapterOfEachLessonExists(Lesson lesson) {
+        assertThat(Path.of(DOCS, lesson.page())).isRegularFile();
     }
 
     @Test
-    void wrongAnswersAreNotKeptBack() {
-        ComparisonResult outcome =
-                new ComparisonResults().wrong(3).contender("lsm", 1, 1, 1).outcome();
-
-        assertThat(outcome.correct()).isFalse();
-        assertThat(ComparisonText.details(outcome, UnaryOperator.identity())).contains("WRONG: 9");
-        assertThat(ComparisonPage.markdown(outcome, "x.svg")).contains("**some were wrong");
-        assertThat(ComparisonPage.html(outcome)).contains("some were wrong");
+    void pageNeedsNothingButItself() {
+        assertThat(ComparisonPage.html(TWO, DOCS))
+                .doesNotContain("<script", "http://", "https://", "url(", "<img", "NaN")
+                .contains("flushes: 1 time, 200 ms", ">500 µs<", ">1 ms<", ">percentile<");
     }
 
     @Test
-    void markdownPageShowsTheResultsAndThePlot() {
-        assertThat(ComparisonPage.markdown(TWO, "x.svg"))
-                .contains("Made by `./kv compare`", "1,000,000 keys", "](x.svg)", "| `map` | 210,000 | ")
-                .contains("- **fillrandom**: " + ComparisonResults.LONGEST_NAME + " writes 2× slower than map");
-        assertThat(ComparisonPage.chart(TWO))
-                .contains(">" + ComparisonResults.LONGEST_NAME + "<", ">210k<", ">space amplification<");
+    void runThatWouldBeADotHasNoPlotOverTime() {
+        Report brief =
+                report(new ComparisonResults().reading(Workload.READRANDOM).contender("map", 1e6));
+
+        assertThat(ComparisonPage.html(brief, DOCS)).doesNotContain("Throughput over time");
     }
 
     @Test
-    void pageNeedsNothingButItselfAndHasATableForEachPicture() {
-        String page = ComparisonPage.html(TWO);
+    void pagePlotsAndTabulatesTheTrends() {
+        ComparisonResult growing = ComparisonResults.growing(
+                new ComparisonResults().contender("lsm", 1).outcome(),
+                new ComparisonResults().space(8, 1).contender("lsm", 1).outcome());
 
-        assertThat(page).doesNotContain("<script", "http://", "https://", "url(", "<img");
-        assertThat(page).contains("<td>210,000</td>", "flushes: 1 time, 200 ms", "stroke-dasharray");
-        assertThat(page.split("<table>", -1)).hasSizeGreaterThan(3);
+        assertThat(ComparisonPage.html(new Report(growing, List.of()), DOCS))
+                .contains("space amplification, by number of keys", "<td>2 → 8</td>")
+                .doesNotContain("NaN");
+        assertThat(Json.read(Json.write(growing), ComparisonResult.class)).isEqualTo(growing);
     }
 
     @Test
     void everyOutputStatesTheSettings() {
-        assertThat(List.of(text(TWO), ComparisonPage.html(TWO), ComparisonPage.markdown(TWO, "x.svg")))
+        assertThat(List.of(
+                        ComparisonResults.text(TWO, false),
+                        ComparisonPage.html(TWO, DOCS),
+                        ComparisonPage.markdown(TWO, DOCS, "x.svg")))
                 .allSatisfy(output -> assertThat(output.replaceAll("\\s+", " "))
                         .contains(
-                                "writes do not wait for an fsync",
+                                "waits for no fsync",
                                 "ext4",
                                 "memtable 4MiB",
-                                "leveled: cache 8MiB, compression lz4, filter 10 bits"));
+                                "leveled: filter 10, compression lz4, compaction leveled, cache 8MiB"));
     }
 
     @Test
     void settingOfOneContenderIsNotStatedForAll() {
-        assertThat(text(new ComparisonResults()
-                        .contender("lsm:memtable=1MB", 1)
-                        .contender("lsm", 1)
-                        .outcome()))
-                .contains("memtable 4MiB")
-                .doesNotContain("memtable 1MiB", "cache");
+        String text = new ComparisonResults()
+                .contender("lsm:memtable=1MB", 1)
+                .contender("lsm", 1)
+                .text();
+
+        assertThat(text).contains("memtable 4MiB").doesNotContain("memtable 1MiB", "cache");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "sync, FILLRANDOM, every write waits for an fsync",
-        "os, FILLSYNC, every write waits for an fsync",
-        "interval, FILLRANDOM, fsync every write"
-    })
-    void settingsStateWhenWritesAreFsynced(String mode, Workload workload, String expected) {
-        assertThat(text(new ComparisonResults()
-                                .durability(mode)
-                                .reading(workload)
-                                .contender("simple-map", 1)
-                                .outcome())
+    @CsvSource({"SYNC, every write waits for an fsync", "OS, waits for no fsync", "INTERVAL, fsync every write"})
+    void settingsStateWhenWritesAreFsynced(Durability mode, String expected) {
+        assertThat(new ComparisonResults()
+                        .durability(mode)
+                        .contender("week1", 1)
+                        .text()
                         .replaceAll("\\s+", " "))
                 .contains(expected);
-    }
-
-    @Test
-    void tableCountIsTheReadAmplificationOnlyWithoutLevels() {
-        ComparisonResult outcome = new ComparisonResults()
-                .stat("num_sstables", 7)
-                .contender("simple-lsm", 1)
-                .stat("num_sstables", 7)
-                .contender("simple-leveled", 1)
-                .outcome();
-
-        assertThat(text(outcome)).containsPattern("simple-lsm +3.0 +7 ").containsPattern("simple-leveled +3.0 +– ");
-        assertThat(ComparisonPage.chart(outcome)).contains(">7.0<", ">–<").doesNotContain("NaN");
-    }
-
-    @Test
-    void clientsCostsAreNotShownAsThoseOfARemoteStore() {
-        assertThat(text(new ComparisonResults().contender("localhost:1", 1).outcome()))
-                .contains("localhost:1: its server's settings")
-                .containsPattern("localhost:1( +–){6} correct");
-    }
-
-    @Test
-    void pageOpensWithTheSummaryChart() {
-        assertThat(ComparisonPage.html(TWO)).containsPattern("</h1>\\s*<div[^>]*><svg class=\"bars\"");
-    }
-
-    @Test
-    void eachLatencyTickHasItsOwnUnit() {
-        assertThat(ComparisonPage.html(TWO))
-                .contains(">500 µs<", ">1 ms<", ">percentile<")
-                .doesNotContain(">µs<");
-    }
-
-    private static String text(ComparisonResult outcome) {
-        return ComparisonText.details(outcome, UnaryOperator.identity())
-                + ComparisonText.summary(outcome, UnaryOperator.identity());
-    }
-
-    @Test
-    void outcomeSurvivesAsJson() {
-        ComparisonResult again = Json.read(Json.write(TWO), ComparisonResult.class);
-
-        assertThat(again).isEqualTo(TWO);
     }
 }
