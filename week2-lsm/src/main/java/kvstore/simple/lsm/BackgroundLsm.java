@@ -40,7 +40,7 @@ public final class BackgroundLsm implements ConcurrentStore {
     private final BackgroundTask flushTask;
 
     /** Volatile, so that all threads see a new view at once. The writer replaces it only while no flush runs. */
-    private volatile View view = new View(new SharedMemTable(), null);
+    private volatile View view;
 
     public BackgroundLsm(
             DataDirectory directory, WriteAheadLog log, Tables tables, long memtableLimit, Executor executor) {
@@ -49,6 +49,7 @@ public final class BackgroundLsm implements ConcurrentStore {
         this.tables = tables;
         this.memtableLimit = memtableLimit;
         this.flushTask = new BackgroundTask("flush", executor, this::flushFrozen);
+        this.view = new View(new SharedMemTable(memtableLimit), null);
     }
 
     @Override
@@ -75,7 +76,7 @@ public final class BackgroundLsm implements ConcurrentStore {
         log.mark();
         sealedLogs.seal(log);
         log.rewrite(EntryIterator.of(List.of()));
-        view = new View(new SharedMemTable(), view.active());
+        view = new View(new SharedMemTable(memtableLimit), view.active());
         // exercise ends
     }
 

@@ -18,12 +18,16 @@ final class MemTable {
     private static final int NODE_BYTES = 100;
 
     private static final class Node {
+        /** The key of {@link #entry}. A search that reads it from here saves a cache miss at each step. */
+        final byte[] key;
+
         KeyValue entry;
 
         /** The successor on each level of this node, or {@code null} at the end of that level. */
         final @Nullable Node[] next;
 
         Node(KeyValue entry, int height) {
+            this.key = entry.key();
             this.entry = entry;
             this.next = new Node[height];
         }
@@ -53,7 +57,7 @@ final class MemTable {
         Node node = head;
         for (int level = MAX_HEIGHT - 1; level >= 0; level--) {
             Node next = node.next[level];
-            while (next != null && Bytes.compare(next.entry.key(), key) < 0) {
+            while (next != null && Bytes.compare(next.key, key) < 0) {
                 node = next;
                 next = node.next[level];
             }
@@ -68,7 +72,7 @@ final class MemTable {
         // exercise week2/simple-skip-list
         Node[] before = predecessors(entry.key());
         Node found = before[0].next[0];
-        if (found != null && Arrays.equals(found.entry.key(), entry.key())) {
+        if (found != null && Arrays.equals(found.key, entry.key())) {
             found.entry = entry;
             return;
         }
@@ -89,7 +93,7 @@ final class MemTable {
     KeyValue get(byte[] key) {
         // exercise week2/simple-skip-list
         Node node = predecessors(key)[0].next[0];
-        return node != null && Arrays.equals(node.entry.key(), key) ? node.entry : null;
+        return node != null && Arrays.equals(node.key, key) ? node.entry : null;
         // exercise ends
     }
 

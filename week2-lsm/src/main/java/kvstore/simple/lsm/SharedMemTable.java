@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import kvstore.KeyRange;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
@@ -16,11 +17,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link MemTable} for one writer and many readers. Its lock is held only for work in memory, and never during disk
  * I/O. It also makes each batch visible at once.
+ *
+ * <p>Most gets are for keys that the memtable lacks. So each write sets the bit that a hash of its key selects, and a get
+ * whose bit is clear needs neither the lock nor the search. Week 3 refines this into a Bloom filter.
  */
 final class SharedMemTable {
+    private final AtomicLongArray written;
     private final MemTable table = new MemTable();
     private final Set<Snapshot> snapshots = new HashSet<>();
     private long operations;
+
+    /** @param limit the size at which the memtable is full. Its entries then set at most one bit in six. */
+    SharedMemTable(long limit) {
+        written = new AtomicLongArray(Math.clamp(limit / 1024, 1, 1 << 20));
+    }
 
     void put(KeyValue entry) {
         putAll(List.of(entry));
@@ -31,14 +41,27 @@ final class SharedMemTable {
             for (Snapshot snapshot : snapshots) {
                 snapshot.preserve(entry.key());
             }
+            int bit = bitOf(entry.key());
+            written.set(bit / Long.SIZE, written.get(bit / Long.SIZE) | 1L << bit);
             table.put(entry);
             operations++;
         }
     }
 
     /** Returns the key's entry, which may be a tombstone, or {@code null} if there is none. */
-    synchronized @Nullable KeyValue get(byte[] key) {
-        return table.get(key);
+    @Nullable
+    KeyValue get(byte[] key) {
+        int bit = bitOf(key);
+        if ((written.get(bit / Long.SIZE) & 1L << bit) == 0) {
+            return null;
+        }
+        synchronized (this) {
+            return table.get(key);
+        }
+    }
+
+    private int bitOf(byte[] key) {
+        return Math.floorMod(Bytes.checksum(key), written.length() * Long.SIZE);
     }
 
     /** Only the writer may call this method. */

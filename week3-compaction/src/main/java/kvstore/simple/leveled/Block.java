@@ -120,8 +120,12 @@ final class Block {
                 length == TOMBSTONE ? null : Arrays.copyOfRange(bytes, valueStart, valueStart + length));
     }
 
+    /** Reads a little-endian integer. A {@link ByteBuffer} would be one more object for each comparison. */
     private int intAt(int offset) {
-        return Bytes.wrap(bytes).getInt(offset);
+        return (bytes[offset] & 0xFF)
+                | (bytes[offset + 1] & 0xFF) << 8
+                | (bytes[offset + 2] & 0xFF) << 16
+                | bytes[offset + 3] << 24;
     }
 
     /** Returns the approximate heap size of this block. */
