@@ -20,6 +20,14 @@
       <artifactId>view</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week2-lsm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week3-compaction</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

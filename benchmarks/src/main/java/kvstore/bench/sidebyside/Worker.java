@@ -57,7 +57,7 @@ public final class Worker {
     }
 
     /** Checks the store, warms it up, and measures it. */
-    static Measurements run(SubjectProvider provider, Plan plan, Path directory) throws Exception {
+    public static Measurements run(SubjectProvider provider, Plan plan, Path directory) throws Exception {
         try (MemoryWatch memory = new MemoryWatch()) {
             CorrectnessCheck.check(provider, fresh(directory, "correctness"), plan);
             Plan small = plan.warmUp(WARM_UP_ENTRIES);
@@ -97,7 +97,7 @@ public final class Worker {
         try (Subject subject = provider.open(store, plan.settings(false))) {
             Outcome filled = runner(subject, Workload.FILLRANDOM).run(Workload.FILLRANDOM);
             Limit reads = Limit.of(maxReads, plan.mostSeconds());
-            IdleWait.after(plan.payloadBytes()).await(store);
+            rest(subject, store);
             for (Workload workload : plan.workloads()) {
                 switch (workload) {
                     case FILLRANDOM -> {
@@ -108,14 +108,14 @@ public final class Worker {
                         measured.add(workload.id(), runner(subject, workload).run(workload, reads));
                     case OVERWRITE -> {
                         measured.add("overwrite", runner(subject, workload).run(workload));
-                        IdleWait.after(plan.payloadBytes()).await(store);
+                        rest(subject, store);
                         measured.add(Metric.OVERWRITTEN.name(), (double) subject.bytesOnDisk(store));
                     }
                     case READWHILEWRITING -> {
                         List<Outcome> parts = runner(subject, workload).runParts(workload, reads);
                         measured.add("readwhilewriting.writer", parts.getLast());
                         measured.add("readwhilewriting.reader", parts.getFirst());
-                        IdleWait.after(plan.payloadBytes()).await(store);
+                        rest(subject, store);
                     }
                     case DELETERANDOM ->
                         measured.add("deleterandom", runner(subject, workload).run(workload));
@@ -125,6 +125,13 @@ public final class Worker {
                 }
             }
         }
+    }
+
+    /** Waits until the store's files stop changing, and the store reports no pending flush or compaction. */
+    private void rest(Subject subject, Path store) throws IOException, InterruptedException {
+        do {
+            IdleWait.after(plan.payloadBytes()).await(store);
+        } while (subject.stats().getOrDefault("background_work", 0L) != 0);
     }
 
     private WorkloadRunner runner(Subject subject, Workload workload) {
