@@ -33,6 +33,18 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>week1-wal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week2-lsm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week3-compaction</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>benchmarks</artifactId>
     </dependency>
     <dependency>

@@ -3,6 +3,8 @@ package kvstore.bench.sidebyside;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import kvstore.base.FileTree;
 import kvstore.bench.process.ChildJob;
@@ -28,6 +30,8 @@ public final class Worker {
 
     /** Warm-up reads per key in each workload, subject to a limit of one second. */
     private static final long WARM_UP_READS = 10;
+
+    private static final Duration REST_TIMEOUT = Duration.ofMinutes(10);
 
     private final SubjectProvider provider;
     private final Plan plan;
@@ -129,7 +133,12 @@ public final class Worker {
 
     /** Waits until the store's files stop changing, and the store reports no pending flush or compaction. */
     private void rest(Subject subject, Path store) throws IOException, InterruptedException {
+        Instant deadline = Instant.now().plus(REST_TIMEOUT);
         do {
+            if (Instant.now().isAfter(deadline)) {
+                throw new IOException(
+                        "background work is still pending after " + REST_TIMEOUT.toMinutes() + " minutes");
+            }
             IdleWait.after(plan.payloadBytes()).await(store);
         } while (subject.stats().getOrDefault("background_work", 0L) != 0);
     }

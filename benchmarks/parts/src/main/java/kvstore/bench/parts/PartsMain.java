@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Measures skip list, log, commit queue, table, filter, codecs and reads by themselves, with JMH, and shows"
-                        + " what they took.")
+                        + " what they took. For the weeks' code, run: benchmarks/run parts week1|week2|week3 [--mine]")
 public final class PartsMain implements Callable<Integer> {
     private static final String RESULTS_FILE = "parts.json";
 
@@ -132,7 +132,8 @@ public final class PartsMain implements Callable<Integer> {
                 : List.of();
         OptionsBuilder options = new OptionsBuilder();
         patterns.forEach(options::include);
-        options.forks(1)
+        options.exclude("Week[0-9]Benchmark") // WeekPartsMain runs these
+                .forks(1)
                 .shouldFailOnError(true) // by default, JMH omits a benchmark that throws or crashes
                 .warmupIterations(3)
                 .warmupTime(TimeValue.milliseconds(millis))

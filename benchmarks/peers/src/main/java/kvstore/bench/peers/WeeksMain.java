@@ -1,5 +1,7 @@
 package kvstore.bench.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,18 +60,24 @@ public final class WeeksMain {
         int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(parent);
-        RatioTable table = new RatioTable(
-                STORES, List.of(Ratio.of(WEEK2, PEER), Ratio.of(WEEK3, PEER), Ratio.of(WEEK3, WEEK2)));
+        RatioTable table =
+                new RatioTable(STORES, List.of(Ratio.of(WEEK2, PEER), Ratio.of(WEEK3, PEER), Ratio.of(WEEK3, WEEK2)));
         for (int round = 0; round < rounds; round++) {
             for (String store : StoreRound.order(STORES, round)) {
                 System.err.println("round " + (round + 1) + ": " + store);
                 Measurements measured = Measurements.empty();
                 try (ScratchDirectory scratch = ScratchDirectory.in(parent, store)) {
                     List<String> java = LargePages.with("-Xmx1g", "-Djava.io.tmpdir=" + scratch.path());
-                    new ChildJvm(java, Child.class, List.of(store, scratch.path().toString()))
+                    new ChildJvm(
+                                    java,
+                                    Child.class,
+                                    List.of(store, scratch.path().toString()))
                             .run(measured, TIMEOUT_SECONDS);
                 }
-                ROWS.forEach(row -> table.add(row.getKey(), store, measured.metrics().get(row.getValue())));
+                for (Map.Entry<String, String> row : ROWS) {
+                    Double value = measured.metrics().get(row.getValue());
+                    table.add(row.getKey(), store, requireNonNull(value, row.getValue()));
+                }
             }
         }
         System.out.print(table.markdown(RatioTable.caption(rounds, machine, "benchmarks/run weeks " + rounds)));
