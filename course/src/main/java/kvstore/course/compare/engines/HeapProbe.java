@@ -33,7 +33,7 @@ public final class HeapProbe {
 
     private HeapProbe(Subject store, LoadSettings load) {
         this.store = store;
-        this.entryBytes = Keys.BYTES + load.valueBytes();
+        this.entryBytes = (long) Keys.BYTES + load.valueBytes();
         this.keys = new Keys(Math.ceilDiv(MAX_MB * MB, entryBytes), load.seed());
         this.values = load.plan().values();
     }
