@@ -76,11 +76,11 @@ final class LoadFlags {
             names = "--from",
             paramLabel = "FILE",
             description = "Take the keys and values from a file that 'kv import' reads: the first --num, or else up to"
-                    + " 100k keys or 8 MB.")
+                    + " 100k keys or 8 MB. --format, --encoding and the options for a table describe the file.")
     @Nullable
     String from;
 
-    @ArgGroup(validate = false, heading = "%nWith --from, as for 'kv import':%n")
+    @ArgGroup(validate = false)
     @Nullable
     ImportFlags format;
 
