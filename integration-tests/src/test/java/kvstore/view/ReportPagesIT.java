@@ -155,7 +155,7 @@ class ReportPagesIT {
                 .isEqualTo("Then nothing is broken.");
         assertThat(browser.run("return document.getElementById('run').textContent")
                         .getAsString())
-                .contains("yes, lost")
+                .contains("granted, lost")
                 .doesNotContain("leads term");
     }
 
