@@ -88,17 +88,22 @@ class EtcdClientsIT {
         }
     }
 
-    @Test
-    void jetcdUsesEveryService() throws Exception {
+    /** Returns the command that runs a program of {@code clients/jetcd}. Skips the test without jetcd. */
+    static List<String> jetcd(String source) {
         if (!Files.isDirectory(JETCD)) {
             Programs.skip("jetcd", "there is no " + JETCD + "; integration-tests/install-tools installs it");
         }
-        List<String> command = new ArrayList<>(List.of(
+        return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 JETCD + "/*",
-                Path.of("clients/jetcd/Jetcd.java").toAbsolutePath().toString()));
+                Path.of("clients/jetcd", source).toAbsolutePath().toString());
+    }
+
+    @Test
+    void jetcdUsesEveryService() throws Exception {
+        List<String> command = new ArrayList<>(jetcd("Jetcd.java"));
         command.addAll(nodes.endpoints("http://"));
 
         assertThat(run(command).lines())

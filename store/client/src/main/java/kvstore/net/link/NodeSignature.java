@@ -1,5 +1,9 @@
 package kvstore.net.link;
 
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.security.cert.CertificateException;
 import com.google.protobuf.ByteString;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
@@ -40,9 +44,7 @@ public record NodeSignature(ByteString value, ByteString chain) {
     /** Returns whether a node with a valid certificate from one of the trusted CAs has signed the message. */
     public boolean isValidFor(ByteString message, Certificates trusted) {
         try {
-            X509Certificate[] signer = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(chain.newInput())
-                    .toArray(X509Certificate[]::new);
+            X509Certificate[] signer = parse(chain);
             if (signer.length == 0) {
                 return false;
             }
@@ -54,5 +56,30 @@ public record NodeSignature(ByteString value, ByteString chain) {
         } catch (GeneralSecurityException malformedOrUntrusted) {
             return false;
         }
+    }
+
+    /** Returns the SHA-256 digest of a {@link #chain}. */
+    public static ByteString fingerprintOf(ByteString chain) {
+        try {
+            return ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(chain.toByteArray()));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /** Returns whether a {@link #chain} can no longer verify any signature, whichever CAs are trusted. */
+    public static boolean hasExpired(ByteString chain, Instant now) {
+        try {
+            X509Certificate[] signer = parse(chain);
+            return signer.length == 0 || signer[0].getNotAfter().toInstant().isBefore(now);
+        } catch (CertificateException malformed) {
+            return true;
+        }
+    }
+
+    private static X509Certificate[] parse(ByteString chain) throws CertificateException {
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificates(chain.newInput())
+                .toArray(X509Certificate[]::new);
     }
 }

@@ -320,6 +320,11 @@ public final class ClusterNode implements Closeable {
         return control;
     }
 
+    /** Returns a new client of this node, with the node's own credentials. */
+    public NodeClient client() {
+        return new NodeClient(address(), options.login());
+    }
+
     public NodeStatus status() {
         return status.get();
     }

@@ -1,5 +1,6 @@
 package kvstore.etcd.server;
 
+import java.util.concurrent.CompletableFuture;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -27,6 +28,7 @@ import kvstore.production.users.Rights;
  */
 final class Access {
     private static final String BASIC = "Basic ";
+    private static final String BEARER = "Bearer ";
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -37,8 +39,29 @@ final class Access {
     /** Empty without TLS, when no caller is authenticated. */
     private final Optional<Tokens> tokens;
 
-    Access(Supervision users) {
+    private final Signers signers;
+
+    /** The forms of a token, in the order in which the releases introduced them. */
+    enum TokenFormat {
+        PASSWORD,
+        WITH_CHAIN,
+        SHORT
+    }
+
+    /** The sender of a call, who may have shown a genuine token that has expired. */
+    record Sender(Caller caller, boolean hasExpiredToken) {
+        /** Returns the caller, unless the token has expired. After that error, a client authenticates again. */
+        Caller current() {
+            if (hasExpiredToken) {
+                throw EtcdError.INVALID_TOKEN.exception();
+            }
+            return caller;
+        }
+    }
+
+    Access(Supervision users, Signers signers) {
         this.users = users;
+        this.signers = signers;
         this.encryption = users.protection().encryption();
         this.tokens =
                 encryption.certificates().map(own -> new Tokens(own, users::passwordHashesOf, InstantSource.system()));
@@ -49,22 +72,24 @@ final class Access {
      *
      * @param isOpen whether the method needs no credentials, in which case a token is ignored
      */
-    Caller caller(Channel connection, Metadata headers, boolean isOpen) {
+    Sender sender(Channel connection, Metadata headers, boolean isOpen) {
         Caller caller = GrpcHttpPort.caller(connection, encryption, null);
         if (caller.claim() instanceof Claim.Invalid invalid) {
             Audit.refusal(caller, "etcd", invalid.reason());
             throw new EtcdException(Status.Code.UNAUTHENTICATED, "etcdserver: " + invalid.reason());
         }
-        String token = headers.containsKey(TOKEN) ? headers.get(TOKEN) : headers.get(AUTHORIZATION);
-        if (isOpen || token == null || token.isEmpty() || !isEnabledFor(caller)) {
-            return caller;
+        String header = headers.containsKey(TOKEN) ? headers.get(TOKEN) : headers.get(AUTHORIZATION);
+        if (isOpen || header == null || header.isEmpty() || !isEnabledFor(caller)) {
+            return new Sender(caller, false);
         }
+        String token =
+                header.regionMatches(true, 0, BEARER, 0, BEARER.length()) ? header.substring(BEARER.length()) : header;
         if (token.startsWith(BASIC)) {
-            return GrpcHttpPort.caller(connection, encryption, token);
+            return new Sender(GrpcHttpPort.caller(connection, encryption, token), false);
         }
-        // After this error, a client authenticates again.
-        Claim claim = tokens.orElseThrow().claimOf(token).orElseThrow(EtcdError.INVALID_TOKEN::exception);
-        return new Caller(caller.host(), false, claim);
+        Tokens.Credentials credentials =
+                tokens.orElseThrow().use(token, signers::chainOf).orElseThrow(EtcdError.INVALID_TOKEN::exception);
+        return new Sender(new Caller(caller.host(), false, credentials.claim()), credentials.isExpired());
     }
 
     static boolean isEnabledFor(Caller caller) {
@@ -100,14 +125,14 @@ final class Access {
         }
     }
 
-    /**
-     * Returns the token for {@linkplain #authenticate checked} credentials.
-     *
-     * @param isSigned false while an older node would reject a signed one
-     */
-    String tokenFor(AuthenticateRequest request, boolean isSigned) {
-        return isSigned
-                ? tokens.orElseThrow().issue(request.getName(), request.getPassword())
-                : BasicLogin.header(request.getName(), request.getPassword());
+    /** Returns the token for {@linkplain #authenticate checked} credentials. */
+    CompletableFuture<String> tokenFor(AuthenticateRequest request, TokenFormat format) {
+        if (format == TokenFormat.PASSWORD) {
+            return CompletableFuture.completedFuture(BasicLogin.header(request.getName(), request.getPassword()));
+        }
+        String token = tokens.orElseThrow().issue(request.getName(), request.getPassword());
+        return format == TokenFormat.WITH_CHAIN
+                ? CompletableFuture.completedFuture(token)
+                : signers.publish(Tokens.signerOf(token)).thenApply(signer -> Tokens.withSigner(token, signer));
     }
 }

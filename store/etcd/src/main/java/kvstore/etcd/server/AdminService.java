@@ -88,10 +88,11 @@ final class AdminService {
                         .build()));
         methods.unary(AuthGrpc.getAuthenticateMethod(), (request, call) -> {
             methods.access().authenticate(call.caller(), request);
-            return urls.allAcceptSignedTokens()
-                    .thenApply(isSigned -> AuthenticateResponse.newBuilder()
+            return urls.commonTokenFormat()
+                    .thenCompose(format -> methods.access().tokenFor(request, format))
+                    .thenApply(token -> AuthenticateResponse.newBuilder()
                             .setHeader(header())
-                            .setToken(methods.access().tokenFor(request, isSigned))
+                            .setToken(token)
                             .build());
         });
     }

@@ -37,7 +37,7 @@ final class Call<R extends Message> implements Responder<R> {
     private final ServerCall<?, R> transport;
     private final Dispatcher dispatcher;
     private final Channel connection;
-    private final Caller caller;
+    private final Access.Sender sender;
     private final ResponseMemory memory;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private @Nullable IncomingRequest incoming;
@@ -61,11 +61,11 @@ final class Call<R extends Message> implements Responder<R> {
         default void onTick() {}
     }
 
-    Call(ServerCall<?, R> transport, Dispatcher dispatcher, Caller caller, Leases leases) {
+    Call(ServerCall<?, R> transport, Dispatcher dispatcher, Access.Sender sender, Leases leases) {
         this.transport = transport;
         this.dispatcher = dispatcher;
         this.connection = connectionOf(transport);
-        this.caller = caller;
+        this.sender = sender;
         this.memory = new ResponseMemory(leases, this::onStalled, dispatcher.log());
         if (transport instanceof HttpCall<?, ?> http) {
             http.track(this.memory::recordProgress);
@@ -132,11 +132,11 @@ final class Call<R extends Message> implements Responder<R> {
     }
 
     Caller caller() {
-        return caller;
+        return sender.caller();
     }
 
     Permissions permissions() {
-        return new Permissions(dispatcher.access().rightsOf(caller));
+        return new Permissions(dispatcher.access().rightsOf(caller()));
     }
 
     /** Completes, on the call's thread, when the call is finished or canceled. */
@@ -146,7 +146,7 @@ final class Call<R extends Message> implements Responder<R> {
 
     @Override
     public void checkRead(KeySpan span) {
-        permissions().checkRead(span);
+        new Permissions(dispatcher.access().rightsOf(sender.current())).checkRead(span);
     }
 
     @Override

@@ -2,7 +2,8 @@ package kvstore.etcd.server;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Comparator;
+import kvstore.etcd.server.Access.TokenFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -33,8 +34,8 @@ final class ClientUrls {
     /** The last known URL of each member, by ID; empty for one that responds, but does not serve etcd clients. */
     private final Map<String, String> urls = new ConcurrentHashMap<>();
 
-    /** The IDs of the members whose last known release rejects signed tokens. */
-    private final Set<String> unsigned = ConcurrentHashMap.newKeySet();
+    /** The newest format that each member's last known release accepts, by ID. */
+    private final Map<String, TokenFormat> formats = new ConcurrentHashMap<>();
 
     private volatile boolean hasQueried;
 
@@ -70,24 +71,25 @@ final class ClientUrls {
     }
 
     /**
-     * Returns whether all members accept signed {@link Tokens}, as far as is known. Clients spread their calls over the
+     * Returns the newest token format that all members accept, as far as is known. Clients spread their calls over the
      * nodes, and give up a watch whose token is rejected. Only the first answers wait for a query.
      */
-    CompletableFuture<Boolean> allAcceptSignedTokens() {
+    CompletableFuture<TokenFormat> commonTokenFormat() {
         CompletableFuture<?> query = refresh();
-        return hasQueried
-                ? CompletableFuture.completedFuture(!hasUnsignedMember())
-                : query.thenApply(_ -> !hasUnsignedMember());
+        return hasQueried ? CompletableFuture.completedFuture(oldestFormat()) : query.thenApply(_ -> oldestFormat());
     }
 
-    private boolean hasUnsignedMember() {
-        return host.members().stream().map(Member::getId).anyMatch(unsigned::contains);
+    private TokenFormat oldestFormat() {
+        return host.members().stream()
+                .map(member -> formats.getOrDefault(member.getId(), TokenFormat.SHORT))
+                .min(Comparator.naturalOrder())
+                .orElse(TokenFormat.SHORT);
     }
 
     /** Learns missing URLs while their members are still alive, and the end of an upgrade. Call periodically; blocks. */
     void discover() {
         if (System.nanoTime() - discoveredNanos >= DISCOVERY_NANOS
-                && (hasUnsignedMember()
+                && (oldestFormat() != TokenFormat.SHORT
                         || host.members().stream()
                                 .anyMatch(member ->
                                         urls.getOrDefault(member.getId(), "").isEmpty()))) {
@@ -104,10 +106,13 @@ final class ClientUrls {
 
     void note(NodeStatus status) {
         urls.put(status.getNode(), status.getEtcdUrl());
-        if (!status.getEtcdUrl().isEmpty() && UNSIGNED_RELEASE.equals(status.getSoftware())) {
-            unsigned.add(status.getNode());
-        } else {
-            unsigned.remove(status.getNode());
+        formats.put(status.getNode(), formatOf(status));
+    }
+
+    private static TokenFormat formatOf(NodeStatus status) {
+        if (status.getEtcdUrl().isEmpty() || status.getAcceptsShortTokens()) {
+            return TokenFormat.SHORT;
         }
+        return UNSIGNED_RELEASE.equals(status.getSoftware()) ? TokenFormat.PASSWORD : TokenFormat.WITH_CHAIN;
     }
 }

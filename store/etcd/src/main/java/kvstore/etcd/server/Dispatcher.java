@@ -45,6 +45,13 @@ final class Dispatcher extends HandlerRegistry {
     /** The methods that need no credentials. Some clients list the members before they authenticate. */
     static final List<String> OPEN_METHODS = List.of("etcdserverpb.Auth/", "etcdserverpb.Cluster/MemberList");
 
+    /**
+     * The streams that start despite an expired token. Some clients never log in again to renew a lease, and a renewal
+     * reveals and changes no key. A watch stream rejects each watch instead, as in etcd, which makes its client log in.
+     */
+    private static final Set<String> WITH_EXPIRED_TOKEN =
+            Set.of("etcdserverpb.Lease/LeaseKeepAlive", "etcdserverpb.Watch/Watch");
+
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
     static final Metadata.Key<String> REQUIRE_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
@@ -72,6 +79,7 @@ final class Dispatcher extends HandlerRegistry {
     /** @param isInContact whether this node has been up to date within the last few seconds */
     Dispatcher(
             Supervision supervision,
+            Signers signers,
             Identity identity,
             Leases leases,
             CallLimits limits,
@@ -79,7 +87,7 @@ final class Dispatcher extends HandlerRegistry {
             Executor printers,
             BooleanSupplier knowsLeader,
             BooleanSupplier isInContact) {
-        this.access = new Access(supervision);
+        this.access = new Access(supervision, signers);
         this.identity = identity;
         this.leases = leases;
         this.limits = limits;
@@ -196,7 +204,10 @@ final class Dispatcher extends HandlerRegistry {
 
     private <Q, R extends Message> ServerCall.Listener<Q> start(
             ServerCall<Q, R> transport, Metadata headers, boolean isOpen, Function<Call<R>, Call.Handler<Q>> service) {
-        Caller caller = access.caller(Call.connectionOf(transport), headers, isOpen);
+        Access.Sender sender = access.sender(Call.connectionOf(transport), headers, isOpen);
+        Caller caller = WITH_EXPIRED_TOKEN.contains(transport.getMethodDescriptor().getFullMethodName())
+                ? sender.caller()
+                : sender.current();
         if (!isOpen) {
             var _ = access.rightsOf(caller); // before a request is read, so that strangers cannot use memory
         }
@@ -205,7 +216,7 @@ final class Dispatcher extends HandlerRegistry {
         if (requiresLeader && !hasLeaderFor(type)) {
             throw EtcdError.NO_LEADER.exception();
         }
-        Call<R> call = new Call<>(transport, this, caller, leases);
+        Call<R> call = new Call<>(transport, this, sender, leases);
         limits.admitCall(transport.getMethodDescriptor(), call);
         Call.Handler<Q> handler = service.apply(call);
         if (!type.serverSendsOneMessage()) {

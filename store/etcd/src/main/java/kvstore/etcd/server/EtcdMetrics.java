@@ -48,7 +48,7 @@ final class EtcdMetrics {
     CompletableFuture<Page> pageFor(Channel connection, Metadata headers) {
         try {
             Access access = dispatcher.access();
-            var _ = access.rightsOf(access.caller(connection, headers, false));
+            var _ = access.rightsOf(access.sender(connection, headers, false).current());
             return CompletableFuture.supplyAsync(this::render, blocking);
         } catch (EtcdException e) {
             // Alerts must fire when logins cannot be verified, and /health reveals the same without a login.

@@ -74,6 +74,7 @@ public final class EtcdServer implements Closeable {
         WatchHub hub = new WatchHub(backend, this::dispatchWatches, connections.part(connections.limit() / 2), log);
         this.dispatcher = new Dispatcher(
                 supervision,
+                new Signers(clusterNode, backend.scans()),
                 identity,
                 leases,
                 new CallLimits(leases, connections, log),

@@ -40,6 +40,10 @@ public final class WatchStream {
     /** The number of requests that are accepted in a row, and of resumed watches that are read together. */
     private static final int MAX_BATCH = 64;
 
+    /** The Go client compares the whole text, which is Go's rendering of the status. */
+    private static final String LOG_IN_AGAIN =
+            "rpc error: code = Unauthenticated desc = etcdserver: invalid auth token";
+
     private final WatchHub hub;
     private final SharedScan scan;
     private final Replica replica;
@@ -121,7 +125,7 @@ public final class WatchStream {
                     .setWatchId(NO_ID)
                     .setCreated(true)
                     .setCanceled(true)
-                    .setCancelReason(e.getMessage())
+                    .setCancelReason(e.is(EtcdError.INVALID_TOKEN) ? LOG_IN_AGAIN : e.getMessage())
                     .build());
         }
     }

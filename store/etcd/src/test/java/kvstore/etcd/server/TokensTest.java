@@ -1,5 +1,6 @@
 package kvstore.etcd.server;
 
+import kvstore.repeat.LongTest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,17 +51,40 @@ class TokensTest {
         return new Tokens(Certificates.in(directory.resolve(certificates)), user -> hashes, () -> now);
     }
 
+    /** Returns the credentials of a token that has not expired. */
+    private static Optional<Claim> claimOf(Tokens node, String token) {
+        return node.use(token, chain -> chain).filter(found -> !found.isExpired()).map(Tokens.Credentials::claim);
+    }
+
     @Test
-    void anotherNodeAcceptsATokenUntilItExpires() throws IOException {
+    void tokenIsValidUntilANodeHasNotSeenItForItsLifetime() throws IOException {
         String token = at("own/n1").issue("ann.b", PASSWORD);
         Tokens other = at("own/n2");
 
-        now = now.plus(Tokens.LIFETIME).minusSeconds(1);
-        assertThat(other.claimOf(token)).isEqualTo(ANN);
+        for (int use = 0; use < 3; use++) {
+            now = now.plus(Tokens.LIFETIME).minusSeconds(1);
+            assertThat(claimOf(other, token)).isEqualTo(ANN);
+        }
+        assertThat(claimOf(at("own/n2"), token)).as("never seen").isEmpty();
 
-        now = now.plusSeconds(1);
-        assertThat(other.claimOf(token)).as("verified before").isEmpty();
-        assertThat(at("own/n2").claimOf(token)).as("never seen").isEmpty();
+        now = now.plus(Tokens.LIFETIME);
+        assertThat(claimOf(other, token)).as("idle").isEmpty();
+        assertThat(other.use(token, chain -> chain))
+                .as("a late use revives nothing")
+                .contains(new Tokens.Credentials(ANN.orElseThrow(), true));
+    }
+
+    @Test
+    @LongTest
+    void tokenInUseOutlastsTheLoginsOfOtherClients() throws IOException {
+        Tokens node = at("own/n1");
+        String token = node.issue("ann.b", PASSWORD);
+
+        for (int login = 0; login <= Tokens.MAX_VERIFIED; login++) {
+            now = now.plusSeconds(1);
+            assertThat(claimOf(node, node.issue("ann.b", PASSWORD))).isEqualTo(ANN);
+            assertThat(claimOf(node, token)).isEqualTo(ANN);
+        }
     }
 
     @Test
@@ -69,7 +93,7 @@ class TokensTest {
 
         now = now.minusSeconds(600);
 
-        assertThat(at("own/n2").claimOf(token)).isEqualTo(ANN);
+        assertThat(claimOf(at("own/n2"), token)).isEqualTo(ANN);
     }
 
     @Test
@@ -86,16 +110,16 @@ class TokensTest {
         String token = at("own/n1").issue("ann.b", PASSWORD);
 
         hashes.add(Claim.Password.digestOf("second"));
-        assertThat(at("own/n2").claimOf(token)).isEqualTo(ANN);
+        assertThat(claimOf(at("own/n2"), token)).isEqualTo(ANN);
 
         hashes.removeFirst();
-        assertHasNoPassword(at("own/n2").claimOf(token));
+        assertHasNoPassword(claimOf(at("own/n2"), token));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"other/n1", "own/sam"})
     void onlyANodeOfTheClusterCanIssueAToken(String issuer) throws IOException {
-        assertHasNoPassword(at("own/n2").claimOf(at(issuer).issue("ann.b", PASSWORD)));
+        assertHasNoPassword(claimOf(at("own/n2"), at(issuer).issue("ann.b", PASSWORD)));
     }
 
     @Test
@@ -103,15 +127,15 @@ class TokensTest {
         String token = at("own/n1").issue("ann.b", PASSWORD);
         long issued = now.getEpochSecond();
 
-        assertHasNoPassword(at("own/n2").claimOf(token.replace("." + issued + ".", "." + (issued + 1) + ".")));
-        assertHasNoPassword(at("own/n2").claimOf(token.substring(0, token.lastIndexOf('.') + 1)));
-        assertHasNoPassword(at("own/n2").claimOf(token.substring(0, token.lastIndexOf('.') + 41)));
+        assertHasNoPassword(claimOf(at("own/n2"), token.replace("." + issued + ".", "." + (issued + 1) + ".")));
+        assertHasNoPassword(claimOf(at("own/n2"), token.substring(0, token.lastIndexOf('.') + 1)));
+        assertHasNoPassword(claimOf(at("own/n2"), token.substring(0, token.lastIndexOf('.') + 41)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "...", "ofEtcd.17", "a.b.c", "a.99999999999999999999.c.d"})
     void malformedTokenIsRejected(String token) throws IOException {
-        assertThat(at("own/n1").claimOf(token)).isEmpty();
+        assertThat(claimOf(at("own/n1"), token)).isEmpty();
     }
 
     private static void assertHasNoPassword(Optional<Claim> claim) {

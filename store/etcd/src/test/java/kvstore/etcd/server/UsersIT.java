@@ -1,5 +1,9 @@
 package kvstore.etcd.server;
 
+import kvstore.etcd.v3.WatchResponse;
+import kvstore.etcd.v3.LeaseKeepAliveResponse;
+import kvstore.net.link.NodeSignature;
+import java.time.Duration;
 import static kvstore.etcd.testing.Requests.all;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.compact;
@@ -205,14 +209,17 @@ class UsersIT {
     }
 
     @Test
-    void tokensAreSignedOnlyWhileNoOlderMemberServesEtcdClients() {
+    void tokensHaveAFormatThatAllMembersWithAnEtcdPortAccept() {
         ExtensionHost host = cluster.node("n1").node().control().extension();
         ClientUrls urls = new ClientUrls(host, query -> {});
         NodeStatus current = cluster.node("n2").node().status();
-        NodeStatus older = current.toBuilder().setSoftware("0.8.0").build();
+        NodeStatus older = current.toBuilder().setSoftware("0.8.0").clearAcceptsShortTokens().build();
 
         urls.note(older);
-        assertThat(urls.allAcceptSignedTokens().join()).isFalse();
+        assertThat(urls.commonTokenFormat().join()).isEqualTo(Access.TokenFormat.PASSWORD);
+
+        urls.note(older.toBuilder().setSoftware("0.9.0").build());
+        assertThat(urls.commonTokenFormat().join()).isEqualTo(Access.TokenFormat.WITH_CHAIN);
 
         urls.note(current);
         urls.note(older.toBuilder().setNode("removed").build());
@@ -220,28 +227,68 @@ class UsersIT {
                 .setNode(cluster.node("n3").node().status().getNode())
                 .clearEtcdUrl()
                 .build());
-        assertThat(urls.allAcceptSignedTokens().join()).isTrue();
+        assertThat(urls.commonTokenFormat().join()).isEqualTo(Access.TokenFormat.SHORT);
     }
 
     @Test
-    void expiredTokenStartsNoCallButKeepsItsOpenStream() throws Exception {
-        String password = addUser(ownKeys("fay"));
-        Instant expiry = Instant.now().plusSeconds(10);
+    void expiredTokenRenewsLeasesOnAnyNodeAndDoesNothingElse() throws Exception {
         String token = new Tokens(
                         Certificates.in(certificates.of("127.0.0.1")),
                         user -> List.of(),
-                        InstantSource.fixed(expiry.minus(Tokens.LIFETIME)))
-                .issue("fay", password);
-        try (EtcdClient fay = anonymous(url).withHeader("token", token);
-                WatchClient watches = fay.watches()) {
-            assertThat(watches.create(watch("fay/1")).getCanceled()).isFalse();
+                        InstantSource.fixed(Instant.now().minus(Tokens.LIFETIME)))
+                .issue("fay", addUser(ownKeys("fay")));
+        cluster.leader().client().call(grant(7, 600), put("fay/1", "x").setLease(7));
 
-            Eventually.isTrue(() -> Instant.now().isAfter(expiry));
+        for (String node : List.of("n1", "n2", "n3")) {
+            try (EtcdClient fay = anonymous(cluster.node(node).server().url()).withHeader("token", token);
+                    WatchClient watches = fay.watches()) {
+                assertThat(((LeaseKeepAliveResponse) fay.call(keepAlive(7))).getTTL()).isEqualTo(600);
 
-            assertThatThrownBy(() -> fay.call(get("fay/1")))
-                    .hasMessage("UNAUTHENTICATED: etcdserver: invalid auth token");
-            assertThat(watches.create(watch("fay/2")).getCanceled()).isFalse();
+                for (Message.Builder request : List.of(get("fay/1"), put("fay/1", "y"), grant(8, 60), revoke(7))) {
+                    assertThatThrownBy(() -> fay.call(request))
+                            .hasMessage("UNAUTHENTICATED: etcdserver: invalid auth token");
+                }
+                WatchResponse rejected = watches.create(watch("fay/1"));
+                assertThat(rejected.getCreated() && rejected.getCanceled()).isTrue();
+                assertThat(rejected.getCancelReason())
+                        .isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: invalid auth token");
+            }
         }
+
+        try (EtcdClient fay = anonymous(url).withHeader("token", token);
+                NodeClient admin = cluster.admin()) {
+            new Users(new SettingsClient(admin)).remove("fay");
+            assertThatThrownBy(() -> fay.call(keepAlive(7))).hasMessageContaining("invalid auth token");
+        }
+    }
+
+    @Test
+    void tokenHoldsNoCertificateAndMayFollowBearer() throws Exception {
+        AuthenticateRequest.Builder login =
+                AuthenticateRequest.newBuilder().setName("hal").setPassword(addUser(ownKeys("hal")));
+        try (EtcdClient first = anonymous(url);
+                EtcdClient second = anonymous(cluster.leader().server().url())) {
+            String token = ((AuthenticateResponse) first.call(login)).getToken();
+
+            assertThat(token).hasSizeLessThan(200);
+            second.withHeader("authorization", "Bearer " + token).call(put("hal/1", "x"));
+            second.withHeader("token", "Bearer " + token).call(put("hal/1", "x"));
+        }
+    }
+
+    @Test
+    void newSignerReplacesThoseThatCanVerifyNothing() throws Exception {
+        certificates.forNode(List.of("renewed"), CertificateAuthority.DEFAULT_VALIDITY);
+        ByteString chain = NodeSignature.of(bytes("any"), Certificates.in(certificates.of("renewed"))).chain();
+        Signers signers = new Signers(cluster.follower().node(), Runnable::run);
+        ByteString useless = signers.publish(bytes("no certificate")).join();
+        assertThat(signers.chainOf(useless)).isNotEmpty();
+
+        assertThat(signers.chainOf(signers.publish(chain).join())).isEqualTo(chain);
+
+        assertThat(signers.chainOf(useless)).isEmpty();
+        assertThat(NodeSignature.hasExpired(chain, Instant.now())).isFalse();
+        assertThat(NodeSignature.hasExpired(chain, Instant.now().plus(Duration.ofDays(400)))).isTrue();
     }
 
     @Test
