@@ -1,6 +1,7 @@
 package kvstore.cli.transfer;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,11 @@ public final class PrefetchedSource implements EntrySource {
         ImportEntry next = first == null ? entries.next() : first;
         first = null;
         return next;
+    }
+
+    @Override
+    public Optional<String> remark() {
+        return entries.remark();
     }
 
     @Override

@@ -23,5 +23,10 @@ record FixedSizeFile(ReadFile file, long size) implements ReadFile {
     }
 
     @Override
+    public boolean isCold() {
+        return file.isCold();
+    }
+
+    @Override
     public void close() {}
 }

@@ -160,10 +160,15 @@ public final class RequestMetrics {
             return measure(service::transactionSnapshot, stats.other);
         }
 
-        private CompletableFuture<Snapshot> measure(Supplier<CompletableFuture<Snapshot>> open, Durations opened) {
+        @Override
+        public CompletableFuture<Boolean> clear() {
+            return measure(service::clear, stats.other);
+        }
+
+        private <T> CompletableFuture<T> measure(Supplier<CompletableFuture<T>> call, Durations succeeded) {
             long begun = System.nanoTime();
-            return open.get().whenComplete((taken, failure) -> {
-                (failure == null ? opened : stats.other).addSince(begun);
+            return call.get().whenComplete((_, failure) -> {
+                (failure == null ? succeeded : stats.other).addSince(begun);
                 if (failure != null) {
                     count(Failures.of(failure));
                 }

@@ -136,6 +136,16 @@ final class AuthorizedService implements StoreService {
     }
 
     @Override
+    public CompletableFuture<Boolean> clear() {
+        try {
+            guard.rightsOf(caller).checkAdmin();
+        } catch (RefusedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return service.clear();
+    }
+
+    @Override
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
         return new AuthorizedWatch(guard, caller, request, client).begin(service);
     }
