@@ -361,6 +361,7 @@
                         <Implementation-Version>${project.version}</Implementation-Version>
                         <!-- JLine uses native code to access the terminal; Java would warn. -->
                         <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                        <Enable-Final-Field-Mutation>ALL-UNNAMED</Enable-Final-Field-Mutation>
                         <Multi-Release>true</Multi-Release>
                         <!-- Adds the course commands if that jar is next to this one. -->
                         <Class-Path>kv-course.jar</Class-Path>

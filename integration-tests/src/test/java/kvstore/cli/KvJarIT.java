@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,14 @@ class KvJarIT {
                 .filteredOn(name -> !name.matches("(kvstore|kvjar)/.+"))
                 .filteredOn(name -> !name.matches(KEEPS_ITS_NAME) && !name.matches(NATIVE))
                 .isEmpty();
+    }
+
+    @Test
+    void manifestAllowsTheChangeOfAFinalFieldThatElectionsNeed() throws IOException {
+        try (JarFile jar = new JarFile(JAR.toFile())) {
+            assertThat(jar.getManifest().getMainAttributes().getValue("Enable-Final-Field-Mutation"))
+                    .isEqualTo("ALL-UNNAMED");
+        }
     }
 
     @Test

@@ -93,6 +93,7 @@ final class MergedJar {
         attributes.putValue("Main-Class", "kvstore.cli.Main");
         attributes.putValue("Implementation-Version", version);
         attributes.putValue("Enable-Native-Access", "ALL-UNNAMED");
+        attributes.putValue("Enable-Final-Field-Mutation", "ALL-UNNAMED"); // for elections, from Java 26 on
         attributes.putValue("Multi-Release", "true");
         if (!classPath.isEmpty()) {
             attributes.putValue("Class-Path", classPath);

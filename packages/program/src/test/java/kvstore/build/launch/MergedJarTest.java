@@ -35,6 +35,8 @@ class MergedJarTest {
             assertThat(merged.getInputStream(merged.getEntry(SERVICE))).hasContent("one\ntwo\n");
             assertThat(merged.getManifest().getMainAttributes().getValue("Implementation-Version"))
                     .isEqualTo("1.2");
+            assertThat(merged.getManifest().getMainAttributes().getValue("Enable-Final-Field-Mutation"))
+                    .isEqualTo("ALL-UNNAMED");
         }
     }
 

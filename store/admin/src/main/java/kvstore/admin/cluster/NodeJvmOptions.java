@@ -31,6 +31,7 @@ final class NodeJvmOptions {
         if (OperatingSystem.isWindows()) {
             options.addAll(read("windows"));
         }
+        options.addAll(forRelease(Runtime.version().feature()));
         // Java rejects two collectors instead of using the last one.
         Stream.of(
                         variables.getOrDefault("JAVA_TOOL_OPTIONS", ""),
@@ -41,6 +42,11 @@ final class NodeJvmOptions {
                 .forEach(collector -> options.addAll(List.of("-XX:-UseSerialGC", "-XX:-UseG1GC", collector)));
         words(userOptions).forEach(options::add);
         return options;
+    }
+
+    /** A local node runs from the class path, where the jar's manifest grants nothing. Java 25 rejects this option. */
+    static List<String> forRelease(int java) {
+        return java >= 26 ? List.of("--enable-final-field-mutation=ALL-UNNAMED") : List.of();
     }
 
     private static Stream<String> words(String options) {

@@ -51,7 +51,7 @@ enum PrivateField {
         }
     }
 
-    /** Java 25 allows this for a final field too, but a later release may refuse it. */
+    /** Also changes a final field; see {@link FinalFields}. */
     void set(Object owner, Object value) throws IllegalAccessException {
         field.set(owner, value);
     }

@@ -88,6 +88,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             throws IOException {
         PrivateField.resolveAll();
         PrivateMethod.resolveAll();
+        FinalFields.requireMutable();
         Path files = RatisSettings.logOf(directory, setup.group());
         Watermark watermark = Watermark.of(directory, options.disk());
         watermark.require(files);
