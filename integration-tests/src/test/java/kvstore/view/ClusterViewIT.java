@@ -69,6 +69,11 @@ class ClusterViewIT {
         assertThat(browser.text("#about")).startsWith("4 nodes, 3 groups");
         assertThat(browser.run("return document.documentElement.scrollWidth").getAsInt())
                 .isLessThanOrEqualTo(PHONE);
+        assertThat(browser.run("return Math.max(...[...document.querySelectorAll('#copies th, #copies td')]"
+                                + ".map(cell => cell.getBoundingClientRect().right))")
+                        .getAsInt())
+                .as("no node is hidden")
+                .isLessThanOrEqualTo(PHONE);
     }
 
     @Test
@@ -85,6 +90,21 @@ class ClusterViewIT {
         } finally {
             run("cluster resume " + leader);
         }
+    }
+
+    @Test
+    void outageOfAllNodesAndTheirReturnAreEvents() throws Exception {
+        browser.await(GROUPS_WITH_LEADER + " === 3");
+
+        run("cluster stop");
+        try {
+            browser.await("document.getElementById('events').textContent.includes('the cluster cannot be seen')");
+        } finally {
+            run("cluster start");
+        }
+
+        browser.await("seen && " + GROUPS_WITH_LEADER + " === 3");
+        assertThat(browser.text("#events")).contains("the cluster can be seen again");
     }
 
     @Test

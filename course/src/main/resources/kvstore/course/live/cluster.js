@@ -16,6 +16,7 @@ const TIMEOUT_MILLIS = 10000;
 const MOST_EVENTS = 100;
 
 let before = null;             // the last picture
+let seen = true;               // whether the last look succeeded
 let said = '';                 // the problems that are shown; they are left alone while they stay, so that a command can be copied
 
 // Names, addresses and problems come from the nodes: they are only ever set as text.
@@ -71,6 +72,7 @@ function groupRow(picture, group, index) {
   head.scope = 'row';
   const row = element('tr');
   row.append(head, ...picture.nodes.map((node, at) => copyCell(group.copies.find(copy => copy.node === at))));
+  picture.nodes.forEach((node, at) => { row.children[at + 1].dataset.node = node.name; });
   return row;
 }
 
@@ -108,11 +110,15 @@ function show(picture) {
   heads.append(element('td'), ...picture.nodes.map(nodeCell));
   $('copies').replaceChildren(heads, ...picture.groups.map((group, index) => groupRow(picture, group, index)));
   $('drawing').classList.remove('old');
+  if (!seen) happened('log', 'the cluster can be seen again');
+  seen = true;
   if (before) showChanges(picture);
   before = picture;
 }
 
 function showNothing(verdict, why) {
+  if (seen) happened('trouble', verdict.toLowerCase());
+  seen = false;
   showVerdict(verdict, [why], []);
   $('drawing').classList.add('old');
 }

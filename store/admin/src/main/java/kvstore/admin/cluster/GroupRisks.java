@@ -16,7 +16,7 @@ import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.PlacedGroup;
 
-/** Finds the working Raft groups that would lose their quorum if one more node failed. */
+/** Finds the working Raft groups that would lose their quorum if one more node failed, or whose leader has not yet noticed that loss. */
 final class GroupRisks {
     /** Below this size, an unsharded cluster reports no risks, because it cannot tolerate a node failure anyway. */
     private static final int LEAST_NODES = 3;
@@ -29,7 +29,10 @@ final class GroupRisks {
     private final Map<String, NodeState> nodes;
 
     /** The reason for each group at risk, in display order. */
-    private final Map<String, String> reasons = new LinkedHashMap<>();
+    private final Map<String, Risk> reasons = new LinkedHashMap<>();
+
+    /** @param isLost whether too few voters work already */
+    private record Risk(boolean isLost, String reason) {}
 
     GroupRisks(ClusterState state) {
         this.state = state;
@@ -62,7 +65,7 @@ final class GroupRisks {
                 .findFirst();
     }
 
-    private Optional<String> reasonOf(GroupStatus group) {
+    private Optional<Risk> reasonOf(GroupStatus group) {
         Quorum quorum = Quorum.of(group);
         List<String> voters = quorum.voters();
         Map<String, String> missing = new TreeMap<>();
@@ -76,14 +79,24 @@ final class GroupRisks {
         if (missing.isEmpty()) {
             int members =
                     state.members().isEmpty() ? nodes.size() : state.members().size();
-            return Optional.of("only " + voters.size() + (voters.size() == 1 ? " node has" : " nodes have")
-                    + " their data" + (members < LEAST_NODES ? "; 'kv cluster add' adds another one" : SELF_HEALING));
+            return Optional.of(new Risk(
+                    false,
+                    "only " + voters.size() + (voters.size() == 1 ? " node has" : " nodes have") + " their data"
+                            + (members < LEAST_NODES ? "; 'kv cluster add' adds another one" : SELF_HEALING)));
         }
-        return Optional.of(missing.entrySet().stream()
-                        .map(node -> node.getKey() + node.getValue())
-                        .collect(Collectors.joining(", and "))
-                + (missing.containsValue(HAS_LEFT) ? SELF_HEALING : "")
-                + (missing.containsValue(IS_MISSING) ? "; replace or remove it if it does not come back" : ""));
+        String troubles = missing.entrySet().stream()
+                .map(node -> node.getKey() + node.getValue())
+                .collect(Collectors.joining(", and "));
+        if (voters.size() - missing.size() < quorum.size()) {
+            return Optional.of(new Risk(true, troubles)); // the advice below needs a quorum
+        }
+        return Optional.of(new Risk(
+                false,
+                troubles
+                        + (missing.containsValue(HAS_LEFT) ? SELF_HEALING : "")
+                        + (missing.containsValue(IS_MISSING)
+                                ? "; replace or remove it if it does not come back"
+                                : "")));
     }
 
     /** Returns why a voter cannot contribute to the quorum; empty if it can. */
@@ -108,11 +121,14 @@ final class GroupRisks {
 
     /** Returns one message for each distinct reason. */
     List<String> problems() {
-        Map<String, List<String>> groups = new LinkedHashMap<>();
+        Map<Risk, List<String>> groups = new LinkedHashMap<>();
         reasons.forEach((group, reason) ->
                 groups.computeIfAbsent(reason, first -> new ArrayList<>()).add(group));
         return groups.entrySet().stream()
-                .map(risk -> names(risk.getValue()) + " would lose quorum if one more node failed: " + risk.getKey())
+                .map(risk -> (risk.getKey().isLost
+                                ? "quorum is lost for " + names(risk.getValue()) + ": "
+                                : names(risk.getValue()) + " would lose quorum if one more node failed: ")
+                        + risk.getKey().reason)
                 .toList();
     }
 

@@ -71,6 +71,12 @@ class GroupRisksTest {
     }
 
     @Test
+    void lostQuorumIsReportedBeforeTheLeaderStepsDown() {
+        assertThat(risks("N1 n2 n3", "n1 n2 n3").problems())
+                .containsExactly("quorum is lost for the cluster: n2 is missing, and n3 is missing");
+    }
+
+    @Test
     void groupsWithTheSameTroubleShareALine() {
         assertThat(risks("N1 N2 N3 n4", "n1 n2 n3", "n1 n2 n4", "n1 n3 n4", "n1 n2 n3")
                         .problems())
