@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -50,6 +51,16 @@ class PackagedLauncherTest {
     void onlyServersGetTheJavaOptionsOfAServer(String arguments, boolean isServer) throws Exception {
         assertThat(new Shell(directory).run("bin/kv " + arguments).contains("/server.options"))
                 .isEqualTo(isServer);
+    }
+
+    /** In the locale C, Java cannot find its class path below a directory such as {@code Zoë}. */
+    @Test
+    void noScriptStartsJavaInAnAsciiLocale() throws Exception {
+        for (String script : List.of("packages/build", "packages/kv", "kv", ".ci/run", ".ci/full", ".ci/steps.sh")) {
+            assertThat(Files.readAllLines(Shell.REPOSITORY.resolve(script)))
+                    .as(script)
+                    .noneMatch(line -> line.matches(".*export (LC_ALL|LC_CTYPE|LANG)=(C|POSIX)(\\s.*)?"));
+        }
     }
 
     @Test
