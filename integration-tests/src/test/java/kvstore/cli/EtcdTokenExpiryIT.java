@@ -70,7 +70,14 @@ class EtcdTokenExpiryIT {
             clients.start("lease", with(etcdctl, "lease", "keep-alive", lease));
             clients.start(
                     "patroni",
-                    List.of("/usr/bin/python3", "-c", PATRONI, nodes.endpoints("").getFirst(), ca, "app", password));
+                    List.of(
+                            "/usr/bin/python3",
+                            "-c",
+                            PATRONI,
+                            nodes.endpoints("").getFirst(),
+                            ca,
+                            "app",
+                            password));
             awaitClients(clients, etcdctl, "before");
 
             Instant expiry = Instant.now().plusSeconds(LIFETIME_SECONDS + 1);

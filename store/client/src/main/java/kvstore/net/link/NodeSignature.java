@@ -1,14 +1,14 @@
 package kvstore.net.link;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.time.Instant;
-import java.security.cert.CertificateException;
 import com.google.protobuf.ByteString;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 
 /**
  * A signature by the TLS key of a node. It carries the node's certificate, so any node that trusts the same CA can

@@ -161,7 +161,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setSoftware(SoftwareVersion.VERSION)
                 .setRedisAddress(redisAddress)
                 .setEtcdUrl(etcdUrl)
-.setAcceptsShortTokens(true)
+                .setAcceptsShortTokens(true)
                 .setLogVersion(ClusterVersion.NEWEST)
                 .setFormat(settings.formatStatus())
                 .setZone(zone)

@@ -1,11 +1,11 @@
 package kvstore.etcd.server;
 
-import java.util.concurrent.CompletableFuture;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.v3.AuthenticateRequest;

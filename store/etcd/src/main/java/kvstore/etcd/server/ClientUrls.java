@@ -1,9 +1,8 @@
 package kvstore.etcd.server;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Comparator;
-import kvstore.etcd.server.Access.TokenFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.etcd.server.Access.TokenFormat;
 import kvstore.net.Address;
 
 /**

@@ -205,9 +205,10 @@ final class Dispatcher extends HandlerRegistry {
     private <Q, R extends Message> ServerCall.Listener<Q> start(
             ServerCall<Q, R> transport, Metadata headers, boolean isOpen, Function<Call<R>, Call.Handler<Q>> service) {
         Access.Sender sender = access.sender(Call.connectionOf(transport), headers, isOpen);
-        Caller caller = WITH_EXPIRED_TOKEN.contains(transport.getMethodDescriptor().getFullMethodName())
-                ? sender.caller()
-                : sender.current();
+        Caller caller =
+                WITH_EXPIRED_TOKEN.contains(transport.getMethodDescriptor().getFullMethodName())
+                        ? sender.caller()
+                        : sender.current();
         if (!isOpen) {
             var _ = access.rightsOf(caller); // before a request is read, so that strangers cannot use memory
         }

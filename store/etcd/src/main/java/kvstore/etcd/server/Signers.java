@@ -1,6 +1,7 @@
 package kvstore.etcd.server;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -9,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
-import io.grpc.Status;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.net.link.NodeSignature;
 import kvstore.production.settings.SettingsClient;
@@ -61,7 +61,8 @@ final class Signers {
         try (NodeClient self = node.client()) {
             SettingsClient settings = new SettingsClient(self);
             for (Map.Entry<String, ByteString> setting : settings.all().entrySet()) {
-                if (setting.getKey().startsWith(SETTING) && NodeSignature.hasExpired(setting.getValue(), Instant.now())) {
+                if (setting.getKey().startsWith(SETTING)
+                        && NodeSignature.hasExpired(setting.getValue(), Instant.now())) {
                     settings.change(setting.getKey(), _ -> ByteString.EMPTY);
                 }
             }

@@ -1,16 +1,16 @@
 package kvstore.etcd.server;
 
-import java.util.Comparator;
-import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import kvstore.net.Claim;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.NodeSignature;

@@ -1,6 +1,5 @@
 package kvstore.etcd.server;
 
-import kvstore.repeat.LongTest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,7 @@ import kvstore.net.Claim;
 import kvstore.net.link.Certificates;
 import kvstore.production.certs.CertificateAuthority;
 import kvstore.production.certs.CertificateDirectories;
+import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +53,9 @@ class TokensTest {
 
     /** Returns the credentials of a token that has not expired. */
     private static Optional<Claim> claimOf(Tokens node, String token) {
-        return node.use(token, chain -> chain).filter(found -> !found.isExpired()).map(Tokens.Credentials::claim);
+        return node.use(token, chain -> chain)
+                .filter(found -> !found.isExpired())
+                .map(Tokens.Credentials::claim);
     }
 
     @Test

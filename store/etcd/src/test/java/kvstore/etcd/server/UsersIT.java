@@ -1,9 +1,5 @@
 package kvstore.etcd.server;
 
-import kvstore.etcd.v3.WatchResponse;
-import kvstore.etcd.v3.LeaseKeepAliveResponse;
-import kvstore.net.link.NodeSignature;
-import java.time.Duration;
 import static kvstore.etcd.testing.Requests.all;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.compact;
@@ -26,6 +22,7 @@ import com.google.protobuf.Message;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -41,14 +38,17 @@ import kvstore.etcd.testing.WatchClient;
 import kvstore.etcd.v3.AuthenticateRequest;
 import kvstore.etcd.v3.AuthenticateResponse;
 import kvstore.etcd.v3.Compare;
+import kvstore.etcd.v3.LeaseKeepAliveResponse;
 import kvstore.etcd.v3.LeaseTimeToLiveRequest;
 import kvstore.etcd.v3.LockRequest;
 import kvstore.etcd.v3.MoveLeaderRequest;
+import kvstore.etcd.v3.WatchResponse;
 import kvstore.io.RealDisk;
 import kvstore.net.Login;
 import kvstore.net.link.BasicLogin;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
+import kvstore.net.link.NodeSignature;
 import kvstore.production.certs.CertificateAuthority;
 import kvstore.production.certs.CertificateDirectories;
 import kvstore.production.settings.SettingsClient;
@@ -56,7 +56,6 @@ import kvstore.production.users.Rights;
 import kvstore.production.users.Users;
 import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
-import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -213,7 +212,10 @@ class UsersIT {
         ExtensionHost host = cluster.node("n1").node().control().extension();
         ClientUrls urls = new ClientUrls(host, query -> {});
         NodeStatus current = cluster.node("n2").node().status();
-        NodeStatus older = current.toBuilder().setSoftware("0.8.0").clearAcceptsShortTokens().build();
+        NodeStatus older = current.toBuilder()
+                .setSoftware("0.8.0")
+                .clearAcceptsShortTokens()
+                .build();
 
         urls.note(older);
         assertThat(urls.commonTokenFormat().join()).isEqualTo(Access.TokenFormat.PASSWORD);
@@ -242,7 +244,8 @@ class UsersIT {
         for (String node : List.of("n1", "n2", "n3")) {
             try (EtcdClient fay = anonymous(cluster.node(node).server().url()).withHeader("token", token);
                     WatchClient watches = fay.watches()) {
-                assertThat(((LeaseKeepAliveResponse) fay.call(keepAlive(7))).getTTL()).isEqualTo(600);
+                assertThat(((LeaseKeepAliveResponse) fay.call(keepAlive(7))).getTTL())
+                        .isEqualTo(600);
 
                 for (Message.Builder request : List.of(get("fay/1"), put("fay/1", "y"), grant(8, 60), revoke(7))) {
                     assertThatThrownBy(() -> fay.call(request))
@@ -279,7 +282,8 @@ class UsersIT {
     @Test
     void newSignerReplacesThoseThatCanVerifyNothing() throws Exception {
         certificates.forNode(List.of("renewed"), CertificateAuthority.DEFAULT_VALIDITY);
-        ByteString chain = NodeSignature.of(bytes("any"), Certificates.in(certificates.of("renewed"))).chain();
+        ByteString chain = NodeSignature.of(bytes("any"), Certificates.in(certificates.of("renewed")))
+                .chain();
         Signers signers = new Signers(cluster.follower().node(), Runnable::run);
         ByteString useless = signers.publish(bytes("no certificate")).join();
         assertThat(signers.chainOf(useless)).isNotEmpty();
@@ -288,7 +292,8 @@ class UsersIT {
 
         assertThat(signers.chainOf(useless)).isEmpty();
         assertThat(NodeSignature.hasExpired(chain, Instant.now())).isFalse();
-        assertThat(NodeSignature.hasExpired(chain, Instant.now().plus(Duration.ofDays(400)))).isTrue();
+        assertThat(NodeSignature.hasExpired(chain, Instant.now().plus(Duration.ofDays(400))))
+                .isTrue();
     }
 
     @Test
