@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.shell.ShellCommand;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Failures;
+import kvstore.cli.terminal.HomePath;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
@@ -76,6 +78,7 @@ public final class Kv {
         HelpPages.arrange(root);
 
         Environment environment = context.environment();
+        root.registerConverter(Path.class, path -> Path.of(HomePath.expand(path)));
         root.setExpandAtFiles(false); // a value may begin with @
         root.setAllowSubcommandsAsOptionParameters(true); // lets "sync" be an option value, as in --durability sync
         root.setOut(new PrintWriter(new OutputStreamWriter(environment.out(), StandardCharsets.UTF_8)));

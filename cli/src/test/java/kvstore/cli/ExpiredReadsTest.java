@@ -56,6 +56,21 @@ class ExpiredReadsTest {
     }
 
     @Test
+    void deletingTheMarkUndoesAReadWithAWrongClock() throws IOException {
+        StorageEngine engine = expireAndRead("leveled", "get a");
+
+        for (String file : RealDisk.instance().list(directory)) {
+            if (file.startsWith("CLOCK.")) {
+                RealDisk.instance().delete(directory.resolve(file));
+            }
+        }
+
+        try (KeyValueStore store = engine.open(directory, YESTERDAY)) {
+            assertThat(store.get(KEY)).isNotNull();
+        }
+    }
+
+    @Test
     void resetOfTheClockDeletesTheKeyAndTheReadersMark() throws IOException {
         StorageEngine engine = expireAndRead("leveled", "get a");
         assertThat(ClockReset.isNeeded(directory, YESTERDAY)).isTrue();

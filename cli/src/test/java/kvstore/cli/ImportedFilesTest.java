@@ -48,6 +48,15 @@ class ImportedFilesTest {
         assertThat(scan()).isEqualTo("city\tZürich\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"PUT a 1\rPUT b 2\r", "# keys\r\r  put a 1\n"})
+    void scriptWithCarriageReturnsAsLineEndsIsRefused(String script) {
+        assertThat(run.input(script).kv()).isEqualTo(2);
+
+        assertThat(run.errors()).contains("carriage returns");
+        assertThat(temporary.resolve("data")).doesNotExist();
+    }
+
     @Test
     void gzipIsUnpackedWithAllItsMembers() throws IOException {
         Path file = temporary.resolve("file.gz");
@@ -72,6 +81,60 @@ class ImportedFilesTest {
             assertThat(run.errors()).contains("the gzip file is corrupt or truncated");
         }
         assertThat(temporary.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void gzipIsRecognizedByItsFirstBytes() throws IOException {
+        Path rotated = Files.write(temporary.resolve("a.csv.gz.1"), gzip("key,value\na,1\n"));
+        Path plain = Files.writeString(temporary.resolve("b.gz"), "key,value\nb,2\n");
+
+        assertThat(run.kv("import", rotated.toString())).as(run.errors()).isZero();
+        assertThat(run.kv("import", plain.toString())).as(run.errors()).isZero();
+        assertThat(run.input(joined(gzip("key,value\n"), gzip("c,3\n"))).kv("import", "-"))
+                .isZero();
+        assertThat(run.input(gzip("{\"key\":\"d\",\"value\":\"4\"}\n")).kv("import", "-"))
+                .isZero();
+
+        assertThat(scan()).isEqualTo("a\t1\nb\t2\nc\t3\nd\t4\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 14, 400})
+    void truncatedGzipInAPipeStoresNoTable(int length) throws IOException {
+        byte[] whole = gzip("key\tvalue\n" + "a\t1\n".repeat(500_000));
+
+        assertRefused(Arrays.copyOf(whole, length), "the gzip file is corrupt or truncated");
+    }
+
+    @Test
+    void truncatedGzipOfJsonLinesInAPipeFails() throws IOException {
+        byte[] whole = gzip("{\"key\":\"d\",\"value\":\"4\"}\n".repeat(50_000));
+
+        assertThat(run.input(Arrays.copyOf(whole, whole.length - 100)).kv("import", "-"))
+                .isNotZero();
+        assertThat(run.errors()).contains("line ").doesNotContain("nothing was imported");
+    }
+
+    @Test
+    void quoteInsideACellOfATsvFileMakesAllQuotesText() {
+        String rows = "a\t\"hello\"\nb\t5\" floppy\nc\t\"\"\nd\t{\"name\":\"Alice\"}\n";
+
+        assertThat(run.input("key\tvalue\n" + rows).kv("import", "-"))
+                .as(run.errors())
+                .isZero();
+
+        assertThat(scan()).isEqualTo(rows);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"d.csv", "d.TSV", "d.csv.gz", "d.zip", "d.jsonl.zst"})
+    void exportIsRefusedANameOfAnotherFormat(String name) {
+        run.kv("put", "a", "1");
+
+        assertThat(run.kv("export", temporary.resolve(name).toString())).isEqualTo(2);
+
+        assertThat(run.errors()).contains("export writes JSON lines");
+        assertThat(temporary.resolve(name)).doesNotExist();
     }
 
     @Test
@@ -100,7 +163,7 @@ class ImportedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PK\3\4\0\0", "REDIS0011\u00FA", "SQLite format 3\0", "\u001F\u008B\b\0"})
+    @ValueSource(strings = {"PK\3\4\0\0", "REDIS0011\u00FA", "SQLite format 3\0"})
     void binaryFileIsRefused(String beginning) {
         assertRefused((beginning + "\tand so on\n").getBytes(ISO_8859_1), "is not UTF-8 text");
     }

@@ -65,12 +65,81 @@ class KeyWordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-1", "-hello", "--unknown"})
+    @ValueSource(strings = {"-1", "-hello", "---", "-----BEGIN KEY-----", "-- a comment"})
     void wordThatIsNoOptionNeedsNoDashes(String word) {
         assertThat(run.kv("put", word, word)).isZero();
 
         assertThat(run.kv("get", word)).isZero();
         assertThat(run.output()).isEqualTo(word);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "put a --stdn",
+                "put a -stdin",
+                "put a --file=x.json",
+                "put --if_absent a",
+                "get --raws",
+                "delete --all",
+                "delete --prefx=a",
+                "explain put a --stdn"
+            })
+    void mistypedOptionIsAUsageError(String line) {
+        run.kv("put", "a", "old");
+
+        assertThat(run.input("new").kv(line.split(" ", -1))).isEqualTo(2);
+
+        assertThat(run.errors()).contains("unknown option", "put -- before");
+        run.kv("scan");
+        assertThat(run.output()).isEqualTo("a\told\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DELETE --prefix=a",
+                "DELETE --all",
+                "COUNT --prefix=a",
+                "SCAN --reverse",
+                "GET --help",
+                "PUT --ttl 30s a new",
+                "PUT a --ttl 30s new",
+                "PUT a new --ttl 30s",
+                "SET a new --if-absent",
+                "PUT a --stdin",
+                "EXPLAIN PUT a new --if-version=3"
+            })
+    void optionInTheShellIsNeverData(String line) {
+        run.kv("put", "a", "old");
+
+        assertThat(run.input(line).kv()).isEqualTo(2);
+
+        assertThat(run.output()).isEmpty();
+        run.kv("scan");
+        assertThat(run.output()).isEqualTo("a\told\n");
+    }
+
+    @Test
+    void shellTakesSuchAKeyInQuotesAndOtherOptionsInAValue() {
+        assertThat(run.input("PUT \"--all\" ls --color").kv()).isZero();
+
+        assertThat(run.kv("get", "--", "--all")).isZero();
+        assertThat(run.output()).isEqualTo("ls --color");
+    }
+
+    @Test
+    void deletionOfAPatternSaysThatNothingWasDeleted() {
+        run.input("PUT token:1 x\nPUT star* x").kv();
+
+        assertThat(run.kv("delete", "token:*")).isZero();
+        assertThat(run.errors()).contains("nothing was deleted", "--prefix");
+        assertThat(run.input("DELETE token:*").kv()).isZero();
+        assertThat(run.output()).contains("nothing was deleted").doesNotContain("Deleted");
+
+        assertThat(run.kv("delete", "star*")).isZero();
+        run.kv("scan");
+        assertThat(run.output()).isEqualTo("token:1\tx\n");
     }
 
     /** These are the lines that remain of {@code kv put a $EMPTY OPTION}. */

@@ -76,7 +76,7 @@ class OneShotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"@file", "-x", "--x=1", "-5", "\"quoted\"", "", " ", "a\\n", "ключ", "🔑"})
+    @ValueSource(strings = {"@file", "-x", "-- x=1", "-5", "\"quoted\"", "", " ", "a\\n", "ключ", "🔑"})
     void valueRoundTripsUnchanged(String value) {
         assertThat(run.kv("put", "key", value)).isZero();
 

@@ -55,6 +55,36 @@ class OneShotIT {
     }
 
     @Test
+    void productionEngineGetsItsOwnDirectoryIfAWeekHasTheDefault() throws Exception {
+        KvProcess kv = new KvProcess(directory);
+        kv.kv("-e", "week2", "put", "a", "week2");
+
+        assertThat(kv.kv("-e", "leveled", "put", "a", "leveled").err()).contains("./data-leveled");
+
+        assertThat(kv.kv("-e", "leveled", "get", "a").out()).isEqualTo("leveled");
+        assertThat(kv.kv("get", "a").out()).isEqualTo("week2");
+    }
+
+    @Test
+    void tildeIsTheHomeDirectoryWhereNoShellExpandsIt() throws Exception {
+        Path home = Files.createDirectory(directory.resolve("home"));
+        KvProcess kv = new KvProcess(directory)
+                .variable("HOME", home.toString())
+                .input("PUT a 1\nCHECKPOINT ~/copy\n:save ~/lines\nFLUSH\n");
+
+        assertThat(kv.kv("--data=~/store").status()).isZero();
+        assertThat(kv.input("")
+                        .kv("certs", "create", "--dir=~/certs", "127.0.0.1")
+                        .status())
+                .isZero();
+
+        for (String name : List.of("store", "copy", "lines", "certs")) {
+            assertThat(home.resolve(name)).exists();
+        }
+        assertThat(directory.resolve("~")).doesNotExist();
+    }
+
+    @Test
     void weekKeepsItsOwnDirectoryWhenTheDefaultGetsTheSameEngine() throws Exception {
         KvProcess kv = new KvProcess(directory);
         kv.kv("-e", "week2", "-d", "data-week2", "put", "a", "earlier");

@@ -73,6 +73,17 @@ class ShellIT {
     }
 
     @Test
+    void backgroundJobWithAProgressBarFinishes() throws Exception {
+        Files.writeString(directory.resolve("rows.csv"), "key,value\na,1\n");
+        try (PseudoTerminal bash = PseudoTerminal.startBash(new KvProcess(directory))) {
+            bash.type("\"$KV\" --data job import rows.csv & wait $!; echo \"status=$?,$((6 * 7))\"");
+            bash.await(",42");
+
+            assertThat(bash.shown()).contains("imported 1 entry", "status=0,42");
+        }
+    }
+
+    @Test
     void tabInPastedTextIsText() throws Exception {
         say("PUT user:10 Alice");
         say("PUT user:1" + TAB + "Bob");

@@ -107,7 +107,7 @@ public class ParsersTest {
         for (Function<TextFile, EntrySource> format : List.<Function<TextFile, EntrySource>>of(
                 EntryLines::ofExport, EntryLines::ofScan, file -> new CsvEntries(file, table))) {
             try (KeyValueStore store = SmallStore.empty(StorageEngine.named("map"))) {
-                TextFile file = new TextFile(new ByteArrayInputStream(bytes), false, StandardCharsets.UTF_8);
+                TextFile file = new TextFile(new ByteArrayInputStream(bytes), StandardCharsets.UTF_8);
                 new Importer(store, (entries, read) -> {}).run(format.apply(file));
             } catch (IllegalArgumentException e) {
                 AllowedErrors.requireMessage(e);

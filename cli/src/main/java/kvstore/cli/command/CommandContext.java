@@ -16,6 +16,7 @@ import kvstore.cli.store.StoreLocation;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Output;
+import kvstore.cli.terminal.RootAccess;
 import kvstore.cli.terminal.StoreFiles;
 import kvstore.directory.ClockMarks;
 import kvstore.directory.DataDirectory;
@@ -111,13 +112,21 @@ public final class CommandContext {
     /** Opens the store in the local directory, even if it is a standby. */
     public KeyValueStore openHere() throws IOException {
         Path directory = flags.directoryPath();
+        RootAccess.checkData(directory); // a script opens its store long after the command has started
         requireNoNode(directory);
         if (place() == StoreLocation.TAKEN && !flags.create) {
             throw new IOException(directory + " holds files, but no store; give --data a store,"
                     + " or a directory that is new or empty; --create creates one there anyway");
         }
         flags.tuning.requireSettingsOf(engine());
-        return reportTornTail(observedEngine().open(directory, flags.storeOptions()), "truncated");
+        KeyValueStore store = observedEngine().open(directory, flags.storeOptions());
+        try {
+            RootAccess.checkData(directory); // from now on, the store itself notices if its directory is replaced
+        } catch (IOException e) {
+            Closing.after(e, store);
+            throw e;
+        }
+        return reportTornTail(store, "truncated");
     }
 
     /** A learner's engine may write anywhere during recovery, so it opens its store normally, without compaction. */
@@ -237,8 +246,8 @@ public final class CommandContext {
             if (owner.isPresent() && !owner.get().equals(chosen.name())) {
                 throw wrongEngine(directory, owner.get(), chosen);
             }
-            flags.displacedWeek()
-                    .ifPresent(week -> note("kv: the store of " + week + " is " + directory + ", not ./data"));
+            flags.displacedEngine()
+                    .ifPresent(name -> note("kv: the store of " + name + " is " + directory + ", not ./data"));
             engine = chosen;
         }
         return engine;

@@ -1,14 +1,11 @@
 package kvstore.cli.command;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.OptionalLong;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.transfer.Progress;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
-import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** A progress bar on standard error if that is a terminal, and nothing otherwise. */
@@ -25,9 +22,10 @@ public final class ProgressDisplay implements Progress, AutoCloseable {
     public ProgressDisplay(CommandContext context, String task, OptionalLong totalBytes) {
         countsBytes = totalBytes.isPresent();
         bar = context.environment().terminals().err()
-                ? started(unstarted(context, task)
+                ? builder(context, task)
                         .setInitialMax(totalBytes.orElse(-1))
-                        .setUnit(countsBytes ? " MiB" : " entries", countsBytes ? 1 << 20 : 1))
+                        .setUnit(countsBytes ? " MiB" : " entries", countsBytes ? 1 << 20 : 1)
+                        .build()
                 : null;
     }
 
@@ -35,7 +33,7 @@ public final class ProgressDisplay implements Progress, AutoCloseable {
     public ProgressDisplay(CommandContext context, String task, String unit) {
         countsBytes = false;
         bar = context.environment().terminals().err()
-                ? started(unstarted(context, task).setUnit(" " + unit, 1))
+                ? builder(context, task).setUnit(" " + unit, 1).build()
                 : null;
     }
 
@@ -52,36 +50,21 @@ public final class ProgressDisplay implements Progress, AutoCloseable {
     public static ProgressDisplay ofSteps(CommandContext context, String task, long total) {
         return new ProgressDisplay(
                 context.environment().terminals().err()
-                        ? started(unstarted(context, task)
+                        ? builder(context, task)
                                 .setInitialMax(total)
                                 .setUnit("", 1)
-                                .clearDisplayOnFinish())
+                                .clearDisplayOnFinish()
+                                .build()
                         : null);
     }
 
-    private static ProgressBarBuilder unstarted(CommandContext context, String task) {
+    private static ProgressBarBuilder builder(CommandContext context, String task) {
         return ProgressBar.builder()
                 .setTaskName(task)
                 .setStyle(style(context))
+                .setConsumer(new ProgressLine(context.environment().err()))
                 .continuousUpdate()
                 .setUpdateIntervalMillis(200);
-    }
-
-    /**
-     * Builds the bar with a terminal that installs no signal handlers. With the bar's default terminal, Ctrl-C would
-     * exit the process immediately and leave temporary files behind.
-     */
-    @SuppressWarnings("deprecation") // the only way to give the bar a terminal
-    private static ProgressBar started(ProgressBarBuilder builder) {
-        try {
-            TerminalBuilder.setTerminalOverride(
-                    TerminalBuilder.builder().dumb(true).nativeSignals(false).build());
-            return builder.build();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            TerminalBuilder.setTerminalOverride(null);
-        }
     }
 
     private static ProgressBarStyle style(CommandContext context) {

@@ -14,6 +14,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
+import kvstore.cli.terminal.HomePath;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.directory.DataDirectory;
@@ -33,6 +34,7 @@ import picocli.CommandLine.ScopeType;
  */
 public final class StoreFlags {
     private static final String DATA = "./data";
+    private static final String WEEK = "week[123]";
     private static final List<Durability> DURABILITIES = List.of(
             Durability.SYNC, Durability.INTERVAL, Durability.OS); // without a log, a command's writes would be lost
 
@@ -67,6 +69,7 @@ public final class StoreFlags {
             names = {"-d", "--data"},
             scope = ScopeType.INHERIT,
             paramLabel = "DIR",
+            converter = HomePath.class,
             description =
                     "Directory of the store. Default ./data, or KV_DATA. If ./data has another engine, -e week2 uses ./data-week2.")
     @Nullable
@@ -85,6 +88,7 @@ public final class StoreFlags {
             names = "--certs",
             scope = ScopeType.INHERIT,
             paramLabel = "DIR",
+            converter = HomePath.class,
             description = "Use TLS, with a directory created by 'kv certs'. Clients can set KV_CERTS instead.")
     @Nullable
     public String certs;
@@ -173,29 +177,28 @@ public final class StoreFlags {
     public String directory() {
         return mine && data == null
                 ? studentEngine().directory().toString()
-                : environment.setting(
+                : HomePath.expand(environment.setting(
                         data,
                         "KV_DATA",
-                        displacedWeek().map(week -> DATA + "-" + week).orElse(DATA));
+                        displacedEngine().map(name -> DATA + "-" + name).orElse(DATA)));
     }
 
     /**
-     * Returns the week that {@code --engine} names if its store is next to the default directory, which another engine
-     * has taken, or once had. A student can thus go from engine to engine without naming directories.
+     * Returns the engine that {@code --engine} names if its store is next to the default directory: a week's, if another
+     * engine has taken that directory, or once had; a production engine's, if a week has. A student can thus go from
+     * engine to engine without naming directories.
      */
-    Optional<String> displacedWeek() {
-        if (mine
-                || data != null
-                || environment.variable("KV_DATA") != null
-                || engine == null
-                || !engine.matches("week[123]")) {
+    Optional<String> displacedEngine() {
+        if (mine || data != null || environment.variable("KV_DATA") != null || engine == null) {
             return Optional.empty();
         }
         try {
             Disk disk = RealDisk.instance();
             Optional<String> owner = DataDirectory.engineOf(Path.of(DATA), disk).map(Engines::label);
-            boolean isDisplaced = disk.exists(Path.of(DATA + "-" + engine))
-                    || !owner.orElse(engine).equals(engine);
+            boolean isDisplaced = engine.matches(WEEK)
+                    ? disk.exists(Path.of(DATA + "-" + engine))
+                            || !owner.orElse(engine).equals(engine)
+                    : !engine.startsWith("week") && owner.orElse("").matches(WEEK);
             return isDisplaced ? Optional.of(engine) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -231,6 +234,7 @@ public final class StoreFlags {
     Optional<Path> certificates() {
         return Optional.of(environment.setting(certs, "KV_CERTS", ""))
                 .filter(path -> !path.isEmpty())
+                .map(HomePath::expand)
                 .map(Path::of);
     }
 

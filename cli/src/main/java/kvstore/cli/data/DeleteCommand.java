@@ -4,6 +4,7 @@ import static kvstore.cli.command.FlagGroup.STORE;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
                     + " then no longer open the store. Other stores delete the keys in batches: after a failure, some"
                     + " may remain, so run the command again.",
             "",
-            "Put -- before a key that is also an option name: kv delete -- --plain"
+            "Put -- before a key that looks like an option: kv delete -- --plain"
         })
 @Uses(STORE)
 public final class DeleteCommand implements Callable<Integer> {
@@ -63,6 +64,11 @@ public final class DeleteCommand implements Callable<Integer> {
         byte[] key = SingleKeyParser.of("delete", words);
         Limits.checkKey(key);
         try (KeyValueStore store = context.openToChange("delete")) {
+            Optional<String> hint = PrefixDeletion.insteadOfPattern(key, store);
+            if (hint.isPresent()) {
+                context.note("kv: " + hint.get());
+                return ExitStatus.DONE;
+            }
             store.delete(key);
         }
         context.noteDone(context.flags().style().deleted());

@@ -5,8 +5,11 @@ import static kvstore.cli.command.FlagGroup.STORE;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
@@ -20,7 +23,6 @@ import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Output;
 import kvstore.cli.transfer.ExportedDeadline;
 import kvstore.cli.transfer.JsonLine;
-import kvstore.cli.transfer.TextFile;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
 import picocli.CommandLine.Command;
@@ -44,6 +46,11 @@ import picocli.CommandLine.Parameters;
 public final class ExportCommand extends Subcommand {
     private static final int REPORT_EVERY = 1000;
 
+    /** The endings by which other programs would misread an export. */
+    private static final Pattern OTHER_FORMAT = Pattern.compile(
+            "\\.(csv|tsv|xlsx?|ods|xml|ya?ml|sql|sqlite3?|rdb|parquet|avro|zip|7z|tar|tgz|zstd?|xz|bz2|lz4)(\\.gz)?$",
+            Pattern.CASE_INSENSITIVE);
+
     @Parameters(paramLabel = "FILE", description = "The file; *.gz is compressed, and - is standard output.")
     String file = "";
 
@@ -64,6 +71,11 @@ public final class ExportCommand extends Subcommand {
     public Integer call() throws IOException {
         if (file.isEmpty()) {
             throw new IllegalArgumentException("export needs the name of a file: kv export FILE, or - for a pipe");
+        }
+        Matcher ending = OTHER_FORMAT.matcher(file);
+        if (ending.find()) {
+            throw new IllegalArgumentException("export writes JSON lines, not " + ending.group(1)
+                    + "; end the name in .jsonl or .jsonl.gz, or pipe 'kv export -' to a converter");
         }
         long exported;
         try (KeyValueStore store = isolation.open(context)) {
@@ -98,7 +110,8 @@ public final class ExportCommand extends Subcommand {
     private long writeFile(KeyValueStore store, Path target) throws IOException {
         long[] exported = new long[1];
         AtomicFile.Content entries = out -> exported[0] = write(store, out);
-        AtomicFile.writePrivate(target, TextFile.isGzip(file) ? out -> out.writeGzip(entries) : entries);
+        AtomicFile.writePrivate(
+                target, file.toLowerCase(Locale.ROOT).endsWith(".gz") ? out -> out.writeGzip(entries) : entries);
         return exported[0];
     }
 

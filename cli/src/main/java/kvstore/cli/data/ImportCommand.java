@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "  kv import users.csv --key id                 the whole row as JSON",
             "  kv import pairs.tsv --no-header",
             "",
-            "A file named *.gz is decompressed. Invalid or ambiguous input gives exit status 2, and nothing is"
+            "gzip is decompressed. Invalid or ambiguous input gives exit status 2, and nothing is"
                     + " imported. JSON lines and --format lines from a pipe are imported up to the invalid line."
         })
 @Uses(STORE)
@@ -84,37 +84,36 @@ public final class ImportCommand extends Subcommand {
         Charset encoding = flags.charset();
         boolean standardInput = file.equals("-");
         if (!standardInput && Files.isRegularFile(Path.of(file))) {
-            importFile(Path.of(file), TextFile.isGzip(file), encoding);
+            importFile(Path.of(file), encoding);
         } else {
             try (InputStream in = standardInput ? context.environment().in() : open(Path.of(file))) {
-                importPipe(new TextFile(in, false, encoding));
+                importPipe(new TextFile(in, encoding));
+            } catch (ZipException | EOFException e) {
+                throw corruptGzip(e);
             }
         }
         return ExitStatus.DONE;
     }
 
     /** Checks the whole file before the store is opened. */
-    private void importFile(Path path, boolean isGzip, Charset encoding) throws IOException {
+    private void importFile(Path path, Charset encoding) throws IOException {
         try (SeekableByteChannel channel = Files.newByteChannel(path)) {
             InputStream in = Channels.newInputStream(channel);
             try {
-                Importer.check(flags.entries(new TextFile(in, isGzip, encoding)));
+                Importer.check(flags.entries(new TextFile(in, encoding)));
             } catch (ZipException | EOFException e) {
-                throw new IllegalArgumentException(
-                        "the gzip file is corrupt or truncated, or has other bytes at its end; 'gzip -t' checks it;"
-                                + " nothing was imported",
-                        e);
+                throw corruptGzip(e);
             } catch (IllegalArgumentException e) {
                 if (!(e.getCause() instanceof StrayQuoteException)) {
                     throw e;
                 }
                 flags.quotes = false;
-                importFile(path, isGzip, encoding);
+                importFile(path, encoding);
                 context.note("kv: quotes were imported as text, because some enclose no cell");
                 return;
             }
             channel.position(0);
-            sink.accept(flags.entries(new TextFile(in, isGzip, encoding)), OptionalLong.of(channel.size()));
+            sink.accept(flags.entries(new TextFile(in, encoding)), OptionalLong.of(channel.size()));
         }
     }
 
@@ -131,14 +130,23 @@ public final class ImportCommand extends Subcommand {
             Path copy = scratch.path().resolve("table");
             try {
                 Files.copy(pipe.text(), copy);
+            } catch (ZipException | EOFException e) {
+                throw corruptGzip(e);
             } catch (IOException e) {
                 throw new IOException(
                         "cannot copy the table to " + scratch.path() + ": " + Reasons.of(e)
                                 + "; import a file, or set TMPDIR to another directory",
                         e);
             }
-            importFile(copy, false, StandardCharsets.UTF_8);
+            importFile(copy, StandardCharsets.UTF_8);
         }
+    }
+
+    private static IllegalArgumentException corruptGzip(IOException cause) {
+        return new IllegalArgumentException(
+                "the gzip file is corrupt or truncated, or has other bytes at its end; 'gzip -t' checks it;"
+                        + " nothing was imported",
+                cause);
     }
 
     private void write(EntrySource entries, OptionalLong size) throws IOException {

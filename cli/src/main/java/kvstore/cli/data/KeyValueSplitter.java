@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Stack;
+import kvstore.cli.terminal.OptionWord;
+import kvstore.cli.terminal.Suggestion;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -18,8 +20,8 @@ import picocli.CommandLine.ParameterException;
  * {@code -hello} as an unknown option.
  *
  * <ol>
- *   <li>Before {@code --}, an option of the command is never a key or a value, so it cannot take the place of an empty
- *       shell variable. The value {@code -} means {@code --stdin}.
+ *   <li>Before {@code --}, an option is never a key or a value, so it cannot take the place of an empty shell variable.
+ *       Neither is a mistyped one. The value {@code -} means {@code --stdin}.
  *   <li>After {@code --}, every argument is a key or a value.
  *   <li>Help is shown only if nothing else is asked for, because status 0 must mean that the operation has run.
  * </ol>
@@ -65,6 +67,7 @@ public final class KeyValueSplitter implements IParameterPreprocessor {
             } else if (count == 2 && words.size() == 1 && argument.equals("-")) {
                 options.add(KeyAndValue.STDIN);
             } else {
+                rejectUnknownOption(argument, command);
                 words.add(argument);
             }
         }
@@ -80,6 +83,23 @@ public final class KeyValueSplitter implements IParameterPreprocessor {
         arguments.add(END_OF_OPTIONS);
         arguments.addAll(options.reversed());
         return false; // picocli parses the new arguments
+    }
+
+    private static void rejectUnknownOption(String argument, CommandSpec command) {
+        String name = OptionWord.nameOf(argument);
+        boolean lacksDash = name.length() > 2 && command.optionsMap().containsKey("-" + name);
+        if (OptionWord.is(argument) || lacksDash) {
+            List<String> known = command.optionsMap().keySet().stream()
+                    .filter(OptionWord::is)
+                    .toList();
+            throw new ParameterException(
+                    command.commandLine(),
+                    "unknown option '" + name + "'"
+                            + Suggestion.nearest(name, known)
+                                    .map(best -> " (did you mean " + best + "?)")
+                                    .orElse("")
+                            + DASHES_HINT);
+        }
     }
 
     private static String valueOf(OptionSpec option, Stack<String> arguments, CommandSpec command) {

@@ -24,6 +24,19 @@ public final class ProcessState {
         return (hasFiles ? of(pid) : asPsSays(pid)) == STOPPED;
     }
 
+    /** Returns whether another process group has this process's terminal. Only Linux reports that cheaply. */
+    public static boolean isBackgroundJob() {
+        try {
+            String status = Files.readString(PROCESSES.resolve("self/stat"));
+            String[] fields = status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
+            String group = fields[2];
+            String foreground = fields[5];
+            return !foreground.equals("-1") && !foreground.equals(group);
+        } catch (IOException | IndexOutOfBoundsException otherSystem) {
+            return false;
+        }
+    }
+
     /** Reads the state with {@code ps}, for macOS. Starts a process, so it is too slow for frequent polling. */
     static char asPsSays(long pid) {
         try {

@@ -1,9 +1,12 @@
 package kvstore.cli.shell;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import kvstore.cli.terminal.Escaping;
+import kvstore.cli.terminal.HomePath;
 
 /**
  * The arguments after the verb on a line: {@code KEY}, or {@code KEY VALUE}, where the value is the rest of the line
@@ -26,6 +29,10 @@ final class Arguments {
     @SuppressWarnings("ReferenceEquality") // a word that needs no decoding is returned itself
     byte[] key() {
         byte[] word = Arrays.copyOf(rest, KeySyntax.end(rest, 0));
+        if (KeySyntax.looksLikeOption(word)) {
+            throw new IllegalArgumentException("'" + Escaping.visible(word) + "' is not an option here, so nothing was"
+                    + " done; HELP shows the syntax, and a key that looks like an option needs quotes");
+        }
         byte[] key = KeySyntax.read(word);
         return key == word ? typed(word) : key;
     }
@@ -71,6 +78,11 @@ final class Arguments {
     /** Returns all arguments as text, without trailing whitespace. */
     String text() {
         return new String(rest, 0, Whitespace.endWithoutBlanks(rest), StandardCharsets.UTF_8);
+    }
+
+    /** Returns all arguments as the path of a file. */
+    Path path() {
+        return Path.of(HomePath.expand(text()));
     }
 
     /** Returns the key; throws unless it is the only argument. */

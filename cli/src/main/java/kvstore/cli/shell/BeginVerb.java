@@ -39,9 +39,19 @@ final class BeginVerb implements Verb {
     @Override
     public Then run(Arguments arguments, Session session) throws IOException {
         session.transaction().enter();
-        session.lines().add(NAME);
-        arguments.none(this);
-        session.transaction().start();
+        try {
+            arguments.none(this);
+            session.transaction().start();
+        } catch (IOException | RuntimeException e) {
+            if (session.seesErrorsAtOnce()) {
+                session.transaction().rollBack();
+            }
+            throw e;
+        } finally {
+            if (session.transaction().isBegun()) {
+                session.lines().add(NAME);
+            }
+        }
         session.answers().say(session.answers().style().hint("Transaction started"));
         return Then.CONTINUE;
     }

@@ -53,8 +53,9 @@ final class CheckpointVerb implements Verb {
         if (directory.isEmpty()) {
             throw new IllegalArgumentException("CHECKPOINT needs a new or empty directory: " + usage());
         }
-        RootAccess.checkData(Path.of(directory));
-        session.store(this).checkpoint(Path.of(directory), link ? CheckpointMode.HARD_LINK : CheckpointMode.COPY);
+        Path target = (link ? arguments.afterFirstWord() : arguments).path();
+        RootAccess.checkData(target);
+        session.store(this).checkpoint(target, link ? CheckpointMode.HARD_LINK : CheckpointMode.COPY);
         session.answers().say(session.answers().style().ok());
         return Then.CONTINUE;
     }

@@ -49,7 +49,7 @@ final class DeleteVerb implements Verb {
 
     @Override
     public @Nullable KeyOperation keyOperation(Arguments arguments) {
-        return arguments.text().startsWith(PREFIX)
+        return arguments.text().startsWith(PREFIX) || PrefixDeletion.looksLikePattern(arguments.onlyKey(this))
                 ? null
                 : new KeyOperation(KeyOperation.Kind.DELETE, arguments.onlyKey(this), null);
     }
@@ -66,11 +66,19 @@ final class DeleteVerb implements Verb {
             throw new IllegalArgumentException(
                     "--prefix needs a value; to delete the key of that name, put it in quotes");
         }
+        if (arguments.text().startsWith(PREFIX + "=")) {
+            throw new IllegalArgumentException("nothing was deleted; write a space instead of = after " + PREFIX);
+        }
         byte[] key = arguments.onlyKey(this);
         Optional<StoreTransaction> transaction = session.transaction().current();
         if (transaction.isPresent()) {
             transaction.get().delete(key);
             session.answers().buffered();
+            return Then.CONTINUE;
+        }
+        Optional<String> hint = PrefixDeletion.insteadOfPattern(key, session.store(this));
+        if (hint.isPresent()) {
+            session.answers().say(hint.get());
             return Then.CONTINUE;
         }
         if (!session.isOn(Switch.EXPLAIN)) {

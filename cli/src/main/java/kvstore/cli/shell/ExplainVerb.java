@@ -57,7 +57,7 @@ final class ExplainVerb implements Verb {
             case "GET" -> ExplainedOperation.get(session.store(this), rest.onlyKey(this));
             case "DELETE", "DEL" -> ExplainedOperation.delete(session.store(this), rest.onlyKey(this));
             case "PUT", "SET" -> {
-                RedisSetOptions.reject(verb, rest);
+                PutOptions.reject(verb, rest);
                 yield put(rest, session);
             }
             case "SCAN" -> {

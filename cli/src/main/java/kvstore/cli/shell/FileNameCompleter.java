@@ -8,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.cli.terminal.Escaping;
+import kvstore.cli.terminal.HomePath;
 import org.jline.reader.Candidate;
 
 /** File name completion. */
@@ -21,7 +22,8 @@ final class FileNameCompleter {
         int nameStart = begun.lastIndexOf('/') + 1;
         String directory = begun.substring(0, nameStart);
         String name = begun.substring(nameStart);
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of(directory.isEmpty() ? "." : directory))) {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Path.of(directory.isEmpty() ? "." : HomePath.expand(directory)))) {
             for (Path file : files) {
                 String found = String.valueOf(file.getFileName());
                 boolean hidden = found.startsWith(".") && !name.startsWith(".");

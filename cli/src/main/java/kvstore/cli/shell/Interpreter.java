@@ -27,9 +27,7 @@ final class Interpreter {
             session.transaction().abort(e);
             throw ShellTransaction.timedOut(e);
         } catch (IOException | RuntimeException e) {
-            if (e instanceof ConflictException
-                    || !session.isTyped()
-                    || session.source().hasPastedLines()) {
+            if (e instanceof ConflictException || !session.seesErrorsAtOnce()) {
                 session.transaction().abort(e);
             }
             throw e;
@@ -84,7 +82,7 @@ final class Interpreter {
     private static Arguments arguments(String verb, byte[] line, int verbEnd, Session session) {
         byte[] rest = Arrays.copyOfRange(line, Whitespace.skip(line, verbEnd), line.length);
         Arguments arguments = new Arguments(rest, session.isOn(Switch.HEX));
-        RedisSetOptions.reject(verb, arguments);
+        PutOptions.reject(verb, arguments);
         return arguments;
     }
 

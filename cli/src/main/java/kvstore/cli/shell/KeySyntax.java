@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import kvstore.cli.terminal.Escaping;
+import kvstore.cli.terminal.OptionWord;
 
 /**
  * The shell's syntax for keys. A plain word is taken literally. Any other key is written in double quotes, with the
@@ -54,9 +55,15 @@ final class KeySyntax {
         boolean isWord = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), key)
                 && !text.isEmpty()
                 && text.charAt(0) != QUOTE
+                && !looksLikeOption(key)
                 && !text.contains(REPLACEMENT)
                 && text.chars().noneMatch(Character::isWhitespace);
         return isWord ? text : quoted(key);
+    }
+
+    /** Returns whether a word is a key only in quotes, because it may be a mistyped option. */
+    static boolean looksLikeOption(byte[] word) {
+        return word.length > 0 && word[0] == '-' && OptionWord.is(new String(word, StandardCharsets.UTF_8));
     }
 
     static String quoted(byte[] key) {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kvstore.Limits;
 import kvstore.cli.terminal.LineInput;
 import kvstore.cli.terminal.LocatedFailure;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class PipedLines implements LineSource {
     /** Maximum line length: with {@code :hex on}, each byte of the key and value takes two digits. */
     private static final int MAX_BYTES = 2 * (Limits.MAX_KEY_BYTES + Limits.MAX_VALUE_BYTES);
+
+    private static final Pattern WORD_AFTER_RETURN = Pattern.compile("\r[ \t]*+(:?[A-Za-z]{3,12})(?=\\s|$)");
 
     private final InputStream in;
     private final String name;
@@ -40,6 +44,9 @@ public final class PipedLines implements LineSource {
         }
         try {
             byte[] line = lines.next();
+            if (line != null && lines.lineNumber() == 1) {
+                requireLineFeeds(line);
+            }
             return line == null ? null : withoutCarriageReturn(line);
         } catch (IOException | IllegalArgumentException e) {
             throw new LocatedFailure(place(), e);
@@ -56,6 +63,17 @@ public final class PipedLines implements LineSource {
         if (length > MAX_BYTES) {
             throw new IllegalArgumentException("the line is longer than any command, which has at most " + MAX_BYTES
                     + " bytes; is this a script?");
+        }
+    }
+
+    /** A value may contain a carriage return, but a command after one shows that it ends a line. */
+    private static void requireLineFeeds(byte[] first) {
+        Matcher word = WORD_AFTER_RETURN.matcher(new String(first, StandardCharsets.ISO_8859_1));
+        while (word.find()) {
+            if (Verbs.find(word.group(1)).isPresent()) {
+                throw new IllegalArgumentException("the lines end in carriage returns alone, so none was run;"
+                        + " convert the script with: tr '\\r' '\\n'");
+            }
         }
     }
 

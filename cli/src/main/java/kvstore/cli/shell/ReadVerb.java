@@ -51,7 +51,7 @@ final class ReadVerb implements Verb {
         if (name.isEmpty()) {
             throw new IllegalArgumentException(":read needs the name of a file: " + usage());
         }
-        Path file = Path.of(name);
+        Path file = arguments.path();
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (!attributes.isRegularFile()) {
             String kind = attributes.isDirectory() ? "is a directory, not a file" : "is not a regular file";

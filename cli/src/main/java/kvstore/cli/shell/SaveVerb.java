@@ -57,7 +57,7 @@ final class SaveVerb implements Verb {
         if (name.isEmpty()) {
             throw new IllegalArgumentException(":save needs the name of a file: " + usage());
         }
-        Path file = Path.of(name);
+        Path file = (replace ? arguments.afterFirstWord() : arguments).path();
         session.lines().requireComplete();
         AtomicFile.requirePlace(file, replace, ":save " + REPLACE + " " + name);
         session.answers().flush(); // the target may be standard output itself

@@ -168,6 +168,11 @@ public final class Session {
         return answers.listener() == ShellOutput.Listener.PERSON && filesBeingRead.isEmpty();
     }
 
+    /** Returns whether the user sees an error before submitting the next line. */
+    boolean seesErrorsAtOnce() throws IOException {
+        return isTyped() && !source().hasPastedLines();
+    }
+
     /** Returns the remainder of the last scan, if any. */
     Optional<ScanRequest> rest() {
         return Optional.ofNullable(rest);

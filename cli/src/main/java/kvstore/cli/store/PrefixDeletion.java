@@ -1,6 +1,7 @@
 package kvstore.cli.store;
 
 import java.io.IOException;
+import java.util.Optional;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
@@ -59,5 +60,18 @@ public final class PrefixDeletion {
                     rangeTombstones ? "the deletion may not have been applied" : "only some keys may have been deleted";
             throw new IOException(Failures.message(e) + "; " + state + ", so run the command again to finish it", e);
         }
+    }
+
+    /** Returns whether a key ends in {@code *}, and so may have been meant as a prefix. */
+    public static boolean looksLikePattern(byte[] key) {
+        return key.length > 0 && key[key.length - 1] == '*';
+    }
+
+    /** Returns a hint if a key that {@linkplain #looksLikePattern looks like a pattern} does not exist. */
+    public static Optional<String> insteadOfPattern(byte[] key, KeyValueStore store) throws IOException {
+        return looksLikePattern(key) && store.get(key) == null
+                ? Optional.of("there is no key '" + Escaping.visible(key)
+                        + "', so nothing was deleted; for all keys with a prefix, use --prefix without the *")
+                : Optional.empty();
     }
 }

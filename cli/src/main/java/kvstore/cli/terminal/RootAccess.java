@@ -19,7 +19,7 @@ import kvstore.io.internal.OperatingSystem;
  * owner could not use the files that root creates, and another user's links, which could redirect root's writes.
  *
  * <p>Who owns or can write the directories does not matter: in a container, a checkout or a volume usually belongs to
- * another uid. Such a user could still plant a link after the check.
+ * another uid. Such a user can plant a link at any time, so check again when a store is opened.
  */
 public final class RootAccess {
     /** The entries that identify a store, a node or a CA. */

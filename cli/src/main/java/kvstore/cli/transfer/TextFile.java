@@ -5,16 +5,18 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
-import java.util.Locale;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 import kvstore.cli.terminal.TextInput;
 import org.apache.commons.io.input.BoundedInputStream;
 
-/** One pass over an import file, as a UTF-8 stream. The caller closes the underlying stream. */
+/** One pass over an import file, as a UTF-8 stream, decompressed if it begins like gzip. The caller closes the underlying stream. */
 public final class TextFile {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int HEAD_BYTES = 1 << 10;
+    private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
 
     /** A brace alone is not enough: the keys of a table may begin with a hash tag. */
     private static final Pattern JSON = Pattern.compile("\\s*(\\[\\s*)?\\{\\s*(\"|$)");
@@ -23,15 +25,13 @@ public final class TextFile {
     private final InputStream text;
 
     /** @param encoding the encoding of a text that has no byte order mark */
-    public TextFile(InputStream in, boolean isGzip, Charset encoding) throws IOException {
-        file = BoundedInputStream.builder().setInputStream(in).get();
-        InputStream bytes = isGzip ? new WholeGzip(file, BUFFER_BYTES) : file;
+    public TextFile(InputStream in, Charset encoding) throws IOException {
+        PushbackInputStream peeked = new PushbackInputStream(in, GZIP_MAGIC.length);
+        byte[] head = peeked.readNBytes(GZIP_MAGIC.length);
+        peeked.unread(head);
+        file = BoundedInputStream.builder().setInputStream(peeked).get();
+        InputStream bytes = Arrays.equals(head, GZIP_MAGIC) ? new WholeGzip(file, BUFFER_BYTES) : file;
         text = new BufferedInputStream(TextInput.asUtf8(bytes, encoding), BUFFER_BYTES);
-    }
-
-    /** Returns whether a file of this name is compressed, in an import and in an export. */
-    public static boolean isGzip(String name) {
-        return name.toLowerCase(Locale.ROOT).endsWith(".gz");
     }
 
     /** Returns whether the text begins with a JSON object, or an array of them. Consumes no input. */

@@ -160,6 +160,15 @@ class ShellTransactionTest {
     }
 
     @Test
+    void failedBeginLeavesATransactionOnlyIfLinesAlreadyFollowIt() throws IOException {
+        shell.type("BEGIN now");
+        assertThat(shell.prompt()).isEqualTo("> ");
+
+        shell.paste("BEGIN now", "PUT a 5");
+        assertThat(shell.prompt()).isEqualTo("txn aborted> ");
+    }
+
+    @Test
     void ctrlCStopsAScanAndLeavesTheTransactionOpen() throws IOException {
         StopRequest stop = new StopRequest();
         OpenShell stoppable = new OpenShell(new StoppableStore(store, stop), Listener.PERSON);

@@ -84,7 +84,7 @@ class ImportFlushTest {
                 .mapToObj(i -> i + "\t" + "v".repeat(VALUE_BYTES) + "\n")
                 .collect(Collectors.joining());
         Importer importer = new Importer(store, (_, _) -> {});
-        importer.run(EntryLines.ofScan(new TextFile(new ByteArrayInputStream(text.getBytes(UTF_8)), false, UTF_8)));
+        importer.run(EntryLines.ofScan(new TextFile(new ByteArrayInputStream(text.getBytes(UTF_8)), UTF_8)));
         importer.flushIfLarge();
     }
 }

@@ -72,7 +72,7 @@ class RoundTripTest {
             file.writeBytes(form.line(key, value));
             file.writeBytes(form.line(other, value));
 
-            TextFile text = new TextFile(new ByteArrayInputStream(file.toByteArray()), false, UTF_8);
+            TextFile text = new TextFile(new ByteArrayInputStream(file.toByteArray()), UTF_8);
             assertThat(form != Form.JSON || text.isJson()).isTrue();
             EntrySource lines = form == Form.JSON ? EntryLines.ofExport(text) : EntryLines.ofScan(text);
 
@@ -110,7 +110,6 @@ class RoundTripTest {
         byte[] line = TabLine.encode("{user:1}:name".getBytes(UTF_8), "Alice".getBytes(UTF_8), false);
 
         assertThat(new String(line, UTF_8)).isEqualTo("\\x7Buser:1}:name\tAlice\n");
-        assertThat(new TextFile(new ByteArrayInputStream(line), false, UTF_8).isJson())
-                .isFalse();
+        assertThat(new TextFile(new ByteArrayInputStream(line), UTF_8).isJson()).isFalse();
     }
 }

@@ -7,6 +7,7 @@ import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cli.terminal.HomePath;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.site.Site;
 import kvstore.site.SiteDirectory;
@@ -29,6 +30,7 @@ public final class SiteCommand extends Subcommand {
     @Option(
             names = "--into",
             paramLabel = "DIR",
+            converter = HomePath.class,
             required = true,
             description = "A new or empty directory, or one with an earlier website.")
     String into = "";

@@ -2,7 +2,9 @@ package kvstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -162,6 +164,39 @@ class RootGuardTest {
         assertThat(run.kv("get", "a")).as(run::errors).isZero();
         assertThat(run.kv("export", volume + "/out.jsonl")).as(run::errors).isZero();
         assertThat(run.kv("checkpoint", volume + "/copy")).as(run::errors).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HELP", "PUT a 1"})
+    void linkThatIsPlantedWhileAScriptRunsIsNotFollowed(String first) throws Exception {
+        Run other = new Run(roots);
+        assertThat(other.kv("put", "mode", "original")).isZero();
+        String[] files = roots.toFile().list();
+        Path store =
+                giveAway(Files.createDirectory(directory.resolve("volume"))).resolve("store");
+        Process shell = new ProcessBuilder(ChildProcess.java(Main.class, "--data", store.toString(), "-e", "lsm"))
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader answers = shell.inputReader()) {
+            try (Writer lines = shell.outputWriter()) {
+                lines.append(first).append('\n').flush();
+                assertThat(answers.readLine()).isNotNull();
+
+                if (Files.exists(store)) {
+                    Files.move(store, store.resolveSibling("moved"));
+                }
+                giveAway(Files.createSymbolicLink(store, roots));
+                lines.append("PUT mode overwritten\nFLUSH\n");
+            }
+
+            assertThat(answers.readAllAsString()).containsAnyOf("another user's link", "replaced");
+            assertThat(shell.waitFor()).isEqualTo(ExitStatus.IO_ERROR);
+        } finally {
+            shell.destroyForcibly();
+        }
+        assertThat(roots.toFile().list()).containsExactlyInAnyOrder(files);
+        other.kv("get", "mode");
+        assertThat(other.output()).isEqualTo("original");
     }
 
     @Test

@@ -103,6 +103,9 @@ public final class CsvEntries implements EntrySource {
                     throw new IllegalArgumentException("a quote begins a cell that has tabs and line ends, which may be"
                             + " further rows; --no-quotes reads quotes as text, and --quotes reads one cell");
                 }
+                if (mayLackQuotes && row.hasQuoteInUnquotedCell()) {
+                    throw wrongQuotes(null);
+                }
                 if (row.filled() > 0) {
                     wasQuotedLikeCsv = wasQuotedLikeCsv || (mayLackQuotes && row.isQuotedLikeCsv());
                     return row;
@@ -115,12 +118,16 @@ public final class CsvEntries implements EntrySource {
             if (e.getCause() instanceof IllegalArgumentException unreadable) {
                 throw unreadable;
             }
-            String message = "the quotes are wrong here, or a cell is too long; a quote within a cell is written twice,"
-                    + " --no-quotes reads quotes as text, and the output of 'kv scan' needs --format lines";
-            throw mayLackQuotes && !wasQuotedLikeCsv
-                    ? new StrayQuoteException(message, e)
-                    : new IllegalArgumentException(message, e);
+            throw wrongQuotes(e);
         }
+    }
+
+    private IllegalArgumentException wrongQuotes(@Nullable Exception cause) {
+        String message = "the quotes are wrong here, or a cell is too long; a quote within a cell is written twice,"
+                + " --no-quotes reads quotes as text, and the output of 'kv scan' needs --format lines";
+        return mayLackQuotes && !wasQuotedLikeCsv
+                ? new StrayQuoteException(message, cause)
+                : new IllegalArgumentException(message, cause);
     }
 
     @Override

@@ -58,6 +58,12 @@ record Row(List<String> cells, BitSet quoted) {
                         .anyMatch(column -> SPECIAL.matcher(cells.get(column)).find());
     }
 
+    /** Returns whether a quote is part of a cell's text, although a CSV writer would have quoted that cell. */
+    boolean hasQuoteInUnquotedCell() {
+        return IntStream.range(0, size())
+                .anyMatch(column -> !quoted.get(column) && cells.get(column).contains("\""));
+    }
+
     boolean beginsWithSpace(int column) {
         return !quoted.get(column) && cells.get(column).startsWith(" ");
     }

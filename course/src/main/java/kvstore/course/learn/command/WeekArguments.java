@@ -2,6 +2,7 @@ package kvstore.course.learn.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.cli.terminal.HomePath;
 import kvstore.course.learn.DefaultLocation;
 import kvstore.course.learn.Week;
 import kvstore.lab.bugs.SourceTree;
@@ -21,6 +22,7 @@ public final class WeekArguments {
     @Option(
             names = "--into",
             paramLabel = "DIR",
+            converter = HomePath.class,
             description = "Where the working copy is. Default: learn/WEEK in the repository.")
     @Nullable
     String into;

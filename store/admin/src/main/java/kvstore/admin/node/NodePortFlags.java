@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kvstore.cli.terminal.HomePath;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeOptions;
 import kvstore.cluster.v1.Member;
@@ -43,6 +44,7 @@ final class NodePortFlags {
     @Option(
             names = "--etcd-client-ca",
             paramLabel = "FILE",
+            converter = HomePath.class,
             description = "On the etcd port, also accept client certificates of the CAs in this file. Their common name"
                     + " is the user.")
     @Nullable

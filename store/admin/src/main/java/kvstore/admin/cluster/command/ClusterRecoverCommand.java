@@ -21,6 +21,7 @@ import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cli.terminal.HomePath;
 import kvstore.cluster.node.RestoredNodeBuilder;
 import kvstore.net.Slots;
 import kvstore.production.backup.BackupTarget;
@@ -67,6 +68,7 @@ final class ClusterRecoverCommand extends Subcommand {
     @Option(
             names = "--backup",
             paramLabel = "DIR",
+            converter = HomePath.class,
             description = "Write the data as a backup to this directory or s3://bucket/prefix, for 'kv restore"
                     + " --into-empty'.")
     @Nullable
