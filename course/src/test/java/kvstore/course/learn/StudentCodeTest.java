@@ -190,7 +190,7 @@ class StudentCodeTest {
     void stepsSwitchTheLessonsOnInTheStudentsClasses() throws IOException {
         solve(Week.WEEK1, Track.MAIN);
 
-        assertThat(run.kv("compare", "--mine", "--steps", "--runs=1", "--num=20", "--workloads=fillrandom"))
+        assertThat(run.kv("compare", "--mine", "--steps", "--runs=1", "--num=20", "--workloads=fillheap"))
                 .as(run::errors)
                 .isZero();
 
