@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the update of copies that versions 0.2 to 0.8 have made. Those of 0.4 have checksums, but no base text. */
+/** Tests the update of copies that versions 0.2 to 0.9 have made. Those of 0.4 have checksums, but no base text. */
 class ReleasedCopyTest {
     private static final String VERSION_06 = "baea370a";
     private static final String OWN_LINE = "// my own line\n";
@@ -85,7 +85,7 @@ class ReleasedCopyTest {
     @EnumSource(Week.class)
     @LongTest
     void mainPathOfVersion08KeepsItsEditsAndPasses(Week week) throws IOException {
-        Version08.MAIN.restore(week, student);
+        RecordedCopies.MAIN_08.restore(week, student);
 
         assertEditsAreMerged(week, givenSources(week));
 
@@ -96,7 +96,18 @@ class ReleasedCopyTest {
     @EnumSource(Week.class)
     @LongTest
     void allTracksOfVersion08KeepTheirEditsAndPass(Week week) throws IOException {
-        Version08.ALL_TRACKS.restore(week, student);
+        RecordedCopies.ALL_TRACKS_08.restore(week, student);
+
+        assertEditsAreMerged(week, givenSources(week));
+
+        assertCheckPasses(week);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    @LongTest
+    void allTracksOfVersion09KeepTheirEditsAndPass(Week week) throws IOException {
+        RecordedCopies.ALL_TRACKS_09.restore(week, student);
 
         assertEditsAreMerged(week, givenSources(week));
 
@@ -107,7 +118,7 @@ class ReleasedCopyTest {
     @Test
     @LongTest
     void finishedSignaturesOfWeek3InVersion08StillPass() throws IOException {
-        Version08.MAIN.restore(Week.WEEK3, student);
+        RecordedCopies.MAIN_08.restore(Week.WEEK3, student);
         Files.createFile(student.copy(Week.WEEK3).resolve(WorkingCopy.SIGNATURES_ONLY));
         for (String name : List.of("Bloom", "CompactionPlan", "LeveledTables", "ManifestFile", "Version")) {
             Path file = student.source(Week.WEEK3, "simple/leveled/" + name);
@@ -120,7 +131,7 @@ class ReleasedCopyTest {
     @Test
     @LongTest
     void policyOfVersion08ThatNamesTheTypeOfATableStillCompiles() throws IOException {
-        Version08.MAIN.restore(Week.WEEK3, student);
+        RecordedCopies.MAIN_08.restore(Week.WEEK3, student);
         String policy = "simple/leveled/CompactionPolicy";
         Student.edit(
                 student.source(Week.WEEK3, policy), "import java.util.List;", "$0import kvstore.simple.lsm.SSTable;");
@@ -147,7 +158,7 @@ class ReleasedCopyTest {
     })
     @LongTest
     void ownDesignOfVersion08IsUnchangedAndPasses(Week week, String task) throws IOException {
-        Version08.ALL_TRACKS.restore(week, student);
+        RecordedCopies.ALL_TRACKS_08.restore(week, student);
         Map<Path, String> design = new TreeMap<>();
         for (String name : Exercises.sources(student.copy(week), week.module() + "/src/main")) {
             if (Track.isOwn(name) && !name.endsWith("package-info.java")) {
@@ -157,7 +168,7 @@ class ReleasedCopyTest {
             }
         }
         if (week == Week.WEEK2) { // its tree uses the log of its map
-            Version08.ALL_TRACKS.restore(Week.WEEK1, student);
+            RecordedCopies.ALL_TRACKS_08.restore(Week.WEEK1, student);
         }
 
         assertCheckPasses(week, task);

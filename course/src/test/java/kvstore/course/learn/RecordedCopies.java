@@ -15,23 +15,28 @@ import java.util.zip.DeflaterInputStream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Restores the working copies that version 0.8.0 made with {@code learn start} and {@code learn solution --put}.
+ * Restores the working copies that versions 0.8.0 and 0.9.0 made with {@code learn start} and {@code learn solution --put}.
  *
  * <p>The recording has a directory in place of {@code .base} and of {@code .base-updates}, with a file for each version.
  * A text that begins with a source of the release has that source's path instead, between two zero bytes.
  */
-enum Version08 {
+enum RecordedCopies {
     /** Only the main path, solved. */
-    MAIN("main"),
+    MAIN_08("0.8.0", "07f1f14c3", "main"),
 
     /** Also the deeper track, and the own design. The designs of weeks 1 and 7 have lost their markers. */
-    ALL_TRACKS("all");
+    ALL_TRACKS_08("0.8.0", "07f1f14c3", "all"),
 
-    private static final String COMMIT = "07f1f14c3";
+    /** The solved main path, one solution in the deeper track, and the stub of the own design. */
+    ALL_TRACKS_09("0.9.0", "d253c4ba6", "all");
 
+    private final String version;
+    private final String commit;
     private final String directory;
 
-    Version08(String directory) {
+    RecordedCopies(String version, String commit, String directory) {
+        this.version = version;
+        this.commit = commit;
         this.directory = directory;
     }
 
@@ -56,7 +61,7 @@ enum Version08 {
 
     private Map<String, String> files(Week week, Student student) throws IOException {
         Map<String, String> files = Version07.entries(
-                new GZIPInputStream(WeekFile.open("copies-0.8.0.zip.gz")), directory + "/" + week + "/");
+                new GZIPInputStream(WeekFile.open("copies-" + version + ".zip.gz")), directory + "/" + week + "/");
         Path archive = Files.createDirectories(student.directory()).resolve("release.zip");
         Stream<String> modules = files.values().stream()
                 .filter(text -> text.startsWith("\0"))
@@ -64,7 +69,7 @@ enum Version08 {
                 .distinct();
         Student.git(
                 StarterHarness.root(),
-                Stream.concat(Stream.of("archive", "--output=" + archive, COMMIT), modules)
+                Stream.concat(Stream.of("archive", "--output=" + archive, commit), modules)
                         .toArray(String[]::new));
         Map<String, String> released = Version07.entries(Files.newInputStream(archive), "");
         files.replaceAll((_, text) -> {
