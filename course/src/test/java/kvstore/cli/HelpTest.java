@@ -70,14 +70,27 @@ class HelpTest {
     }
 
     @Test
+    void firstPageHasAtMost30LinesAndNamesTheFullOne() {
+        Run run = new Run(Path.of("unused"));
+
+        assertThat(run.kv("--help")).isZero();
+        assertThat(run.output().lines()).hasSizeLessThanOrEqualTo(30);
+        assertThat(run.output()).contains("  put ", "'kv help --all'");
+
+        assertThat(run.kv("help", "--all")).isZero();
+        assertThat(root().subcommands().keySet()).allMatch(name -> run.output().contains("\n  " + name + " "));
+        assertThat(run.output().lines()).allMatch(line -> line.length() <= COLUMNS);
+    }
+
+    @Test
     void optionsOfAllCommandsAreShownOnce() {
         Run run = new Run(Path.of("unused"));
 
-        run.kv("--help");
+        run.kv("help", "--all");
         assertThat(run.output()).containsOnlyOnce("--durability=").containsOnlyOnce("--version");
         run.kv("scan", "--help");
         assertThat(run.output())
-                .contains("--reverse", "'kv --help' shows the options of all commands")
+                .contains("--reverse", "'kv help --all' shows the options of all commands")
                 .doesNotContain("--durability", "--version");
     }
 
