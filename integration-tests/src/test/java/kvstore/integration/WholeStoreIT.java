@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,6 +83,11 @@ class WholeStoreIT {
         try (Client client = logIn()) {
             await(client, Command.of("DBSIZE"), new Reply.Int(0));
             await(client, Command.of("RESTORE", "first"), new Reply.Int(KEYS));
+            List<Reply> owners = new ArrayList<>();
+            for (int key = 0; key < KEYS; key++) {
+                owners.add(client.handle(Command.of("OWNER", key)));
+            }
+            assertThat(owners).as("the groups that the restore uses").contains(new Reply.Int(2), new Reply.Int(3));
             assertHasAllKeys(client);
         }
     }
@@ -107,6 +114,24 @@ class WholeStoreIT {
         assertThat(result.status()).isOne();
         assertThat(result.output()).contains("store: no password").doesNotContain("Exception");
         assertThat(data).doesNotExist();
+    }
+
+    @Test
+    @LongTest
+    void week10StopsWithoutItsRouterAndNeverReplacesALostGroup() throws IOException {
+        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            ChildProcess taken = ChildProcess.run(command(StoreMain.class), Duration.ofMinutes(3));
+
+            assertThat(taken.status()).isOne();
+            assertThat(taken.output()).contains("cannot listen", "without the router");
+        }
+        Files.move(data.resolve("g2"), data.resolveSibling("lost"));
+
+        ChildProcess lost = ChildProcess.run(command(StoreMain.class), Duration.ofMinutes(2));
+
+        assertThat(lost.status()).isOne();
+        assertThat(lost.output()).contains(data.resolve("g2") + " is missing");
+        assertThat(data.resolve("g2")).doesNotExist();
     }
 
     /** Spreads the keys over two groups, and kills the leader of one after half of the writes. */

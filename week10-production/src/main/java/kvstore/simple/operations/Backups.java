@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kvstore.codec.Printable;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
@@ -27,8 +30,21 @@ public final class Backups implements Handler {
     private final Handler next;
     private final Source source;
     private final BackupFolder folder;
+    private final List<Command> beforeRestore;
+
+    /** A restore runs alone, because it would overwrite a write that follows its search for conflicts. */
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+
+    /** Whether the running restore has sent {@link #beforeRestore}. Guarded by the write lock. */
+    private boolean isPrepared;
 
     public Backups(Handler next, Source source, BackupFolder folder) {
+        this(next, source, folder, List.of());
+    }
+
+    /** @param beforeRestore the commands that precede the first write of a restore */
+    public Backups(Handler next, Source source, BackupFolder folder, List<Command> beforeRestore) {
+        this.beforeRestore = List.copyOf(beforeRestore);
         this.next = next;
         this.source = source;
         this.folder = folder;
@@ -36,11 +52,20 @@ public final class Backups implements Handler {
 
     @Override
     public Reply handle(Command command) throws IOException {
-        return switch (command.name()) {
-            case "BACKUP" -> backUp(nameIn(command));
-            case "RESTORE" -> restore(nameIn(command));
-            default -> next.handle(command);
-        };
+        Lock held = command.name().equals("RESTORE") ? lock.writeLock() : lock.readLock();
+        held.lock();
+        try {
+            return switch (command.name()) {
+                case "BACKUP" -> backUp(nameIn(command));
+                case "RESTORE" -> {
+                    isPrepared = false;
+                    yield restore(nameIn(command));
+                }
+                default -> next.handle(command);
+            };
+        } finally {
+            held.unlock();
+        }
     }
 
     private static String nameIn(Command command) {
@@ -75,6 +100,12 @@ public final class Backups implements Handler {
 
     private void set(byte[] key, byte[] value) throws IOException {
         try {
+            if (!isPrepared) {
+                for (Command command : beforeRestore) {
+                    next.handle(command).as(Reply.Status.class);
+                }
+                isPrepared = true;
+            }
             next.handle(Command.of("SET", key, value)).as(Reply.Status.class);
         } catch (IOException e) {
             throw new IOException("the restore is incomplete (" + e.getMessage() + "); run it again", e);

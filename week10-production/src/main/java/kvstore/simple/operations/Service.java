@@ -26,7 +26,8 @@ public final class Service {
     public Service(int port, int metricsPort, PasswordHash password, Backend backend, BackupFolder folder)
             throws IOException {
         Handler store = backend.commands();
-        Metrics metrics = new Metrics(new Backups(store, backend.source(), folder), System::nanoTime);
+        Metrics metrics =
+                new Metrics(new Backups(store, backend.source(), folder, backend.beforeRestore()), System::nanoTime);
         this.backend = backend;
         this.shutdown = new Shutdown(command ->
                 Peers.isForwarded(command) ? store.handle(backend.peers().unwrap(command)) : metrics.handle(command));

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import kvstore.directory.FileNames;
 import kvstore.io.RealDisk;
 import kvstore.simple.cluster.GroupRouter;
@@ -15,6 +16,7 @@ import kvstore.simple.launch.LocalProcesses.Node;
 import kvstore.simple.operations.Backend;
 import kvstore.simple.operations.GroupService;
 import kvstore.simple.operations.Peers;
+import kvstore.simple.server.Command;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Invocation;
 
@@ -51,8 +53,12 @@ public final class StoreMain {
         Path directory = data.resolve(LocalProcesses.ROUTER);
         RealDisk.instance().createDirectories(directory);
         Closeable lock = RealDisk.instance().lock(directory.resolve(FileNames.LOCK));
+        // A new ring has only group 1, but a backup may need the space of all groups.
+        List<Command> joins = IntStream.rangeClosed(2, Groups.COUNT)
+                .mapToObj(group -> Command.of("JOIN", group))
+                .toList();
         new ServiceProcess(LocalProcesses.ROUTER, directory, port, ServiceProcess.backupsOf(data))
-                .start(Backend.of(router, lock));
+                .start(Backend.of(router, lock).withBeforeRestore(joins));
     }
 
     /** Adds its group's secret to each command, because a node serves no other client. */

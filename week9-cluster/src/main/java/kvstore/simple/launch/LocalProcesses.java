@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import kvstore.simple.cluster.Groups;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.server.Invocation;
 import kvstore.simple.server.ServerEngine;
@@ -22,6 +23,9 @@ public final class LocalProcesses {
 
     private final Invocation invocation;
     private final Map<String, Member> members = new LinkedHashMap<>();
+
+    /** Whether the groups exist. They are all created at the first start, so one that is missing later is lost. */
+    private boolean hasGroups;
 
     /** Set by the shutdown hook. */
     private volatile boolean isStopping;
@@ -56,9 +60,12 @@ public final class LocalProcesses {
         this.invocation = invocation;
     }
 
-    /** Adds the router, on the first port. Its groups must follow, beginning with {@code g1}. */
+    /** Adds the router, on the first port. Its groups must follow, named {@code g1} and so on. */
     public void addRouter(Program program) throws IOException {
-        if (!ClusterFile.isIn(invocation.directory().resolve("g1"))) {
+        for (int group = 1; group <= Groups.COUNT; group++) {
+            hasGroups |= ClusterFile.isIn(invocation.directory().resolve("g" + group));
+        }
+        if (!hasGroups) {
             ClusterFile.requireEmpty(invocation.directory());
         }
         members.put(ROUTER, new Member(invocation.port(), program, true));
@@ -71,6 +78,11 @@ public final class LocalProcesses {
      */
     public void addGroup(String group, int firstPort, NodeProgram program) throws IOException {
         Path directory = invocation.directory().resolve(group);
+        if (hasGroups && !ClusterFile.isIn(directory)) {
+            throw new IOException(
+                    "the Raft group in " + directory
+                            + " is missing or incomplete, and an empty one would lose its keys; put it back, or start in a new directory");
+        }
         int basePort = firstPort - ClusterFile.REDIS_PORT_DISTANCE;
         ClusterFile cluster = ClusterFile.isIn(directory)
                 ? ClusterFile.read(directory)
@@ -85,7 +97,7 @@ public final class LocalProcesses {
         }
     }
 
-    /** Runs the named process in this JVM, or else all processes as its children. */
+    /** Runs the named process in this JVM, or else all processes as its children, until the router exits. */
     public void run(Class<?> main) throws IOException, InterruptedException {
         String name = invocation.extra().orElse(null);
         if (name == null) {
@@ -103,6 +115,7 @@ public final class LocalProcesses {
     private void runAll(Class<?> main) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll));
         List<CompletableFuture<Void>> exits = new ArrayList<>();
+        CompletableFuture<Void> routerExit = new CompletableFuture<>();
         for (Map.Entry<String, Member> member : members.entrySet()) {
             String name = member.getKey();
             Process process =
@@ -110,11 +123,17 @@ public final class LocalProcesses {
             started.put(member.getValue(), process);
             System.out.println(name + " is process " + process.pid() + ", on port "
                     + member.getValue().port());
-            exits.add(process.onExit().thenRun(() -> System.out.println(name + " has exited")));
+            CompletableFuture<Void> exit = process.onExit().thenRun(() -> System.out.println(name + " has exited"));
+            exits.add(exit);
+            if (member.getValue().isRouter()) {
+                routerExit = exit;
+            }
         }
-        exits.forEach(CompletableFuture::join);
-        if (!isStopping) {
-            throw new IOException("all processes have exited");
+        CompletableFuture.anyOf(routerExit, CompletableFuture.allOf(exits.toArray(CompletableFuture<?>[]::new)))
+                .join();
+        if (!isStopping) { // the shutdown hook stops the rest
+            throw new IOException(
+                    routerExit.isDone() ? "no client can connect without the router" : "all processes have exited");
         }
     }
 
