@@ -46,6 +46,38 @@ public final class CourseStatus {
         return new CourseStatus(root, parent).lines();
     }
 
+    /**
+     * Where the student has stopped.
+     *
+     * @param task their own design, or {@code null} for the main path
+     */
+    public record Position(Week week, @Nullable String task) {}
+
+    /**
+     * Returns the position in the latest started week.
+     *
+     * @param only the directory of the only copy to consider, or {@code null} for the default location of each week
+     */
+    public static Position position(Path root, @Nullable Path only) throws IOException {
+        for (Week week : List.of(Week.values()).reversed()) {
+            Path directory = only == null ? DefaultLocation.find(week, Path.of(""), root) : only;
+            if (WorkingCopy.exists(directory, week)) {
+                Exercises exercises = Exercises.of(week, root);
+                Optional<Task> own = designInProgress(exercises, CopyUpdate.preview(exercises, directory));
+                return new Position(week, own.map(Task::name).orElse(null));
+            }
+        }
+        throw new IOException("there is no working copy" + (only == null ? "" : " in " + only)
+                + "; begin with 'kv learn start week1'");
+    }
+
+    /** Returns the own design if the copy has its files, unless the student is in the middle of the guided exercises. */
+    private static Optional<Task> designInProgress(Exercises exercises, WorkingCopy copy) throws IOException {
+        CopyState state = copy.state(exercises);
+        boolean isGuided = state.hasStarted(Track.MAIN) && !copy.passRecord().isCurrent();
+        return state.hasTrack(Track.OWN) && !isGuided ? exercises.ownTask() : Optional.empty();
+    }
+
     private List<String> lines() throws IOException {
         List<String> next = List.of();
         for (Week week : Week.values()) {
@@ -111,10 +143,8 @@ public final class CourseStatus {
         if (passedOwn) {
             return List.of();
         }
-        Optional<Task> own = exercises.ownTask();
-        if (own.isPresent()
-                && copy.state(exercises).hasTrack(Track.OWN)
-                && !copy.state(exercises).hasStarted(Track.MAIN)) {
+        Optional<Task> own = designInProgress(exercises, copy);
+        if (own.isPresent() && !passed) {
             return List.of("Next: " + command("check", week, " " + own.get().name()));
         }
         if (open.isEmpty()) {

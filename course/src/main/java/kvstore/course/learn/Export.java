@@ -65,11 +65,11 @@ public final class Export {
                         && RealDisk.instance().list(directory).isEmpty())) {
             throw new IOException(directory + " is not an empty directory, and nothing is overwritten; name a new one");
         }
-        List<ExportedWeek> weeks = ExportedWeek.in(parent, root, notes);
         List<OwnDesign> designs = new ArrayList<>();
         for (Week week : Week.ofOwnStore()) {
             OwnDesign.passedIn(week, parent.resolve(week.toString()), root).ifPresent(designs::add);
         }
+        List<ExportedWeek> weeks = ExportedWeek.in(parent, root, designs, notes);
         List<Week> exported = Stream.concat(
                         weeks.stream().map(ExportedWeek::week), designs.stream().map(OwnDesign::week))
                 .distinct()
@@ -89,7 +89,8 @@ public final class Export {
                         directory + " is inside your copy of " + week + "; name a directory outside it");
             }
         }
-        Map<String, byte[]> files = new Export(root, weeks, designs).files(notes);
+        Export export = new Export(root, weeks, designs);
+        Map<String, byte[]> files = export.files(notes);
         try {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 Path path = directory.resolve(file.getKey());
@@ -109,8 +110,12 @@ public final class Export {
         if (!unfinished.isEmpty()) {
             lines.add("Tests of " + unfinished + " need unfinished exercises, and are excluded in pom.xml.");
         }
-        lines.addAll(List.of("In that directory:", "  mvn verify", "  java -jar target/store.jar"));
-        if (weeks.stream().anyMatch(week -> week.week() == Week.WEEK10 && week.works(weeks))) {
+        lines.addAll(List.of(
+                "It starts " + export.program() + ".",
+                "In that directory:",
+                "  mvn verify",
+                "  java -jar target/store.jar"));
+        if (weeks.stream().anyMatch(week -> week.week() == Week.WEEK10 && week.isWritten())) {
             lines.add("The first start needs a password in the environment variable " + PasswordFile.VARIABLE + ".");
         }
         return lines;
@@ -121,7 +126,7 @@ public final class Export {
     }
 
     private Map<String, byte[]> files(Consumer<String> notes) throws IOException {
-        Week latest = finished().stream().max(Comparator.naturalOrder()).orElse(Week.WEEK1);
+        Week latest = latest();
         Class<?> main = switch (latest) {
             case WEEK1, WEEK2, WEEK3 -> StartShell.class;
             case WEEK4, WEEK5, WEEK6 -> ServerMain.class;
@@ -215,21 +220,38 @@ public final class Export {
         return finished.stream().anyMatch(Week::hasNodes) ? SingleGroupMain.class : SingleServerMain.class;
     }
 
-    /** Returns the weeks that the store can use. A passed design counts as its week, if the code below it has no stub. */
+    /** Returns the weeks that the store can use. A passed design counts as its week. */
     private List<Week> finished() {
-        Stream<Week> own = designs.stream()
-                .map(OwnDesign::week)
-                .filter(week -> week.hasEngine() || haveNoStubs(week.prerequisites(Track.MAIN), week));
-        return Stream.concat(weeks.stream().filter(week -> week.works(weeks)).map(ExportedWeek::week), own)
+        return Stream.concat(
+                        weeks.stream().filter(ExportedWeek::isWritten).map(ExportedWeek::week),
+                        designs.stream().map(OwnDesign::week))
                 .toList();
     }
 
-    /** Returns whether the modules of some weeks can run. A week that was skipped has our code. */
-    private boolean haveNoStubs(List<Week> earlier, Week last) {
-        return weeks.stream()
-                .filter(week -> earlier.contains(week.week())
-                        || last.sharesModuleWith(week.week().toString()))
-                .allMatch(week -> week.works(weeks));
+    private Week latest() {
+        return finished().stream().max(Comparator.naturalOrder()).orElse(Week.WEEK1);
+    }
+
+    /** Says what the exported jar starts. */
+    private String program() {
+        return switch (latest()) {
+            case WEEK1, WEEK2, WEEK3 -> "a shell on your engine";
+            case WEEK10 ->
+                serverOf(finished().stream()
+                                .filter(week -> week != Week.WEEK10)
+                                .max(Comparator.naturalOrder())
+                                .orElse(Week.WEEK4))
+                        + ", with a password, metrics and backups";
+            default -> serverOf(latest());
+        };
+    }
+
+    private static String serverOf(Week week) {
+        return switch (week) {
+            case WEEK9 -> "a router and three Raft groups";
+            case WEEK7, WEEK8 -> "three Raft nodes";
+            default -> "a Redis server";
+        };
     }
 
     /** Returns the week whose engine creates new stores. An own tree that cannot compact yields to one that can. */

@@ -18,8 +18,9 @@ import java.util.function.Consumer;
  * @param states the state of each exercise of the main path, in course order
  */
 record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.State> states) {
-    /** Returns the started weeks that contribute to the store, in order. A passed own design replaces an unfinished one. */
-    static List<ExportedWeek> in(Path parent, Path root, Consumer<String> notes) throws IOException {
+    /** Returns the started weeks that contribute to the store, in order. As in a check, our code replaces an unfinished week that a finished one or a passed design runs on. */
+    static List<ExportedWeek> in(Path parent, Path root, List<OwnDesign> designs, Consumer<String> notes)
+            throws IOException {
         Map<Week, ExportedWeek> weeks = new EnumMap<>(Week.class);
         for (Week week : Week.ofOwnStore()) {
             Path directory = parent.resolve(week.toString());
@@ -30,18 +31,19 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
                 for (Task task : exercises.tasks(Track.MAIN)) {
                     states.put(task, copy.state(exercises).of(task));
                 }
-                ExportedWeek started = new ExportedWeek(exercises, copy, states);
-                if (started.isWritten()) {
-                    weeks.put(week, started);
-                } else if (OwnDesign.passedIn(week, directory, root).isPresent()) {
-                    notes.accept("Note: your own design counts as " + week
-                            + ". Its guided exercises are unfinished, so they are exported with our code.");
-                } else if (week.hasEngine() && hasOwnTree(parent, root)) {
-                    notes.accept("Note: " + week + " is unfinished, and is exported with our code, because your own-lsm"
-                            + " needs an engine beside it that compacts.");
-                } else {
-                    weeks.put(week, started);
-                }
+                weeks.put(week, new ExportedWeek(exercises, copy, states));
+            }
+        }
+        Set<String> needed = new HashSet<>();
+        weeks.values().stream().filter(ExportedWeek::isWritten).forEach(week -> needed.addAll(baseOf(week.week())));
+        for (OwnDesign design : designs) {
+            needed.addAll(baseOf(design.week() == Week.WEEK2 ? Week.WEEK3 : design.week())); // own-lsm does not compact
+        }
+        for (ExportedWeek week : List.copyOf(weeks.values())) {
+            if (!week.isWritten() && needed.contains(week.week().module())) {
+                weeks.remove(week.week());
+                notes.accept("Note: the guided exercises of " + week.week()
+                        + " are unfinished, so our code is exported in their place.");
             }
         }
         ExportedWeek week7 = weeks.get(Week.WEEK7);
@@ -60,21 +62,12 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
         return List.copyOf(weeks.values());
     }
 
-    private static boolean hasOwnTree(Path parent, Path root) throws IOException {
-        return OwnDesign.passedIn(Week.WEEK2, parent.resolve(Week.WEEK2.toString()), root)
-                .isPresent();
-    }
-
     Week week() {
         return exercises.week();
     }
 
-    /** Returns whether the store can use this week: neither it nor the code that it runs on has a stub. */
-    boolean works(List<ExportedWeek> all) {
-        return isWritten() && hasWorkingBase(all);
-    }
-
-    private boolean isWritten() {
+    /** Returns whether the store can use this week, because it has no stub. */
+    boolean isWritten() {
         return states.keySet().stream().filter(this::isInStore).noneMatch(this::isStub);
     }
 
@@ -86,13 +79,18 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
         return states.get(task) == CopyState.State.STUB;
     }
 
-    /** A Raft node needs the code of both its weeks. Week 10 also works without one. */
-    private boolean hasWorkingBase(List<ExportedWeek> all) {
-        Set<String> modules = new HashSet<>(Set.of(week().module()));
-        week().prerequisites(Track.MAIN).forEach(earlier -> modules.add(earlier.module()));
-        if (week() == Week.WEEK10) {
+    /** Returns the modules that a week runs on, and its own. Week 10 also works without a Raft node. */
+    private static Set<String> baseOf(Week week) {
+        Set<String> modules = new HashSet<>(Set.of(week.module()));
+        week.prerequisites(Track.MAIN).forEach(earlier -> modules.add(earlier.module()));
+        if (week == Week.WEEK10) {
             modules.remove(Week.WEEK8.module());
         }
+        return modules;
+    }
+
+    private boolean hasWorkingBase(List<ExportedWeek> all) {
+        Set<String> modules = baseOf(week());
         return all.stream()
                 .filter(other ->
                         other.week() != week() && modules.contains(other.week().module()))

@@ -177,8 +177,10 @@ public final class StudentCode {
         Exercises exercises = Exercises.of(week, root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, this::note);
         EngineBuild build = new EngineBuild(exercises, copy, Track.MAIN).withCurrentWeek();
-        boolean usesOurs =
-                week == Week.WEEK10 || week == Week.WEEK12; // every command passes through all of its exercises
+        // In weeks 10 and 12, every command passes through all exercises. An own design replaces the guided ones.
+        boolean usesOurs = week == Week.WEEK10
+                || week == Week.WEEK12
+                || OwnDesign.writtenIn(exercises, copy).isPresent();
         if (usesOurs) {
             build.omitUnwritten();
         }

@@ -168,12 +168,15 @@ class ExportTest {
 
     @Test
     @LongTest
-    void finalProjectIsExportedWithItsRouterAndTests() throws IOException {
+    void finalProjectIsExportedWithItsRouterAndTestsBesideAnUnfinishedEarlierWeek() throws IOException {
+        Learning.of(WEEK2, StarterHarness.root()).start(student.copy(WEEK2));
         student.solve(WEEK9);
 
         assertThat(export()).as(run::errors).isZero();
 
         assertThat(project.resolve("pom.xml")).content().contains("ClusterMain");
+        assertThat(run.output()).contains("It starts a router and three Raft groups.");
+        assertThat(run.errors()).contains("week2 are unfinished, so our code is exported");
         assertThat(new ExportedStore(project).verify()).contains("ProjectModelTest");
         assertReadmeExplains("client --> router");
     }

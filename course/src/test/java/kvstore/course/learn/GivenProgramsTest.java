@@ -31,8 +31,8 @@ class GivenProgramsTest {
 
         assertThat(copy.state(exercises).of(task)).isEqualTo(CopyState.State.STUB);
         assertThat(copy.state(exercises).unwritten(Track.MAIN)).isEmpty();
-        List<ExportedWeek> exported = ExportedWeek.in(student.directory(), exercises.root(), note -> {});
-        assertThat(exported.get(0).works(exported)).isTrue();
+        List<ExportedWeek> exported = ExportedWeek.in(student.directory(), exercises.root(), List.of(), note -> {});
+        assertThat(exported.get(0).isWritten()).isTrue();
         assertThat(exported.get(0).blockedTests(exported)).isEqualTo(task.tests());
     }
 

@@ -1,5 +1,6 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.course.learn.Week.WEEK1;
 import static kvstore.course.learn.Week.WEEK2;
 import static kvstore.course.learn.Week.WEEK3;
@@ -7,15 +8,22 @@ import static kvstore.course.learn.Week.WEEK4;
 import static kvstore.course.learn.Week.WEEK7;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kvstore.StoreOptions;
 import kvstore.cli.Run;
+import kvstore.cli.terminal.Environment;
+import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
 import kvstore.own.lsm.OwnLsmEngine;
@@ -173,6 +181,7 @@ class OwnDesignTest {
         Learning.of(week, root).start(student.copy(week));
         write(week, entry);
         assertThat(CourseStatus.of(root, student.directory()).getLast()).contains("check " + week + " own-");
+        assertThat(CourseStatus.position(root, student.copy(week)).task()).startsWith("own-");
 
         pass(week);
 
@@ -214,6 +223,23 @@ class OwnDesignTest {
                     .doesNotContain(Task.NOT_DONE);
         }
         assertThat(notes).anyMatch(note -> note.endsWith("new stores use the engine week3"));
+    }
+
+    @Test
+    @LongTest
+    void ownNodeRunsOnOurCodeOfTheSkippedExercises() throws IOException {
+        Learning.of(WEEK7, root).start(student.copy(WEEK7));
+        write(WEEK7, "own/raft/OwnRaft");
+        pass(WEEK7);
+        PrintStream errors = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        Environment environment = new Environment(
+                InputStream.nullInputStream(), OutputStream.nullOutputStream(), errors, Map.of(), Terminals.none());
+
+        String classPath = new StudentCode(environment).classPath(WEEK7, student.copy(WEEK7));
+
+        assertThat(Exercises.sources(Path.of(classPath.split(File.pathSeparator, 2)[0]), ""))
+                .contains("kvstore/own/raft/OwnRaft.class")
+                .doesNotContain("kvstore/raft/store/LogStore.class");
     }
 
     @Test

@@ -8,15 +8,15 @@ import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Failures;
+import kvstore.course.learn.CourseStatus;
 import kvstore.course.learn.Learning;
 import kvstore.course.learn.SourceWatcher;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code kv learn check WEEK [TASK]}. */
+/** {@code kv learn check [WEEK [TASK]]}. */
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
@@ -33,8 +33,20 @@ import picocli.CommandLine.Parameters;
 final class LearnCheckCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Mixin
-    WeekArguments target = new WeekArguments();
+    private final WeekArguments target = new WeekArguments();
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "WEEK",
+            completionCandidates = LearnCommand.Weeks.class,
+            description = "Which exercises: ${COMPLETION-CANDIDATES}. Default: the latest that you have started.")
+    @Nullable
+    String week;
+
+    @Option(names = "--into", paramLabel = "DIR", description = WeekArguments.INTO)
+    @Nullable
+    String into;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "TASK", description = "Run the tests of this exercise only.")
     @Nullable
@@ -49,8 +61,19 @@ final class LearnCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        target.into = into;
+        target.name = week == null ? resume() : week;
         Learning learning = Learning.of(target.week(), WeekArguments.root());
         return watch ? checkOnEachSave(learning) : checkOnce(learning);
+    }
+
+    /** Selects the task at which the student has stopped, and returns its week. */
+    private String resume() throws IOException {
+        CourseStatus.Position position =
+                CourseStatus.position(WeekArguments.root(), into == null ? null : target.directory());
+        task = position.task();
+        context.out().println("Checking " + position.week() + (task == null ? "" : " " + task) + ".");
+        return position.week().toString();
     }
 
     private int checkOnEachSave(Learning learning) throws IOException, InterruptedException {

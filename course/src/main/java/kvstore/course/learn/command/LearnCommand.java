@@ -50,7 +50,7 @@ public final class LearnCommand implements Callable<Integer> {
     public Integer call() {
         throw new CommandLine.ParameterException(
                 spec.commandLine(),
-                "learn needs a subcommand: kv learn start WEEK, status, check WEEK, run WEEK, watch WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, bugs WEEK, or export DIR");
+                "learn needs a subcommand: kv learn start WEEK, status, check [WEEK], run WEEK, watch WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, bugs WEEK, or export DIR");
     }
 
     /** For help and completion. */

@@ -12,6 +12,8 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments that select a week and its working copy. */
 public final class WeekArguments {
+    static final String INTO = "Where the working copy is. Default: learn/WEEK in the repository.";
+
     @Parameters(
             index = "0",
             paramLabel = "WEEK",
@@ -37,7 +39,8 @@ public final class WeekArguments {
             return DefaultLocation.of(week(), Path.of(""), root());
         }
         if (given.isEmpty()) {
-            throw new IllegalArgumentException("--into needs the name of a directory, such as learn/" + name);
+            throw new IllegalArgumentException(
+                    "--into needs the name of a directory, such as learn/" + (name.isEmpty() ? Week.WEEK1 : name));
         }
         return Path.of(given);
     }

@@ -83,6 +83,19 @@ class LearnCommandTest {
     }
 
     @Test
+    @GateTest
+    void checkWithoutAWeekContinuesInTheCopy() {
+        assertThat(learn("check")).isEqualTo(4);
+        assertThat(run.errors()).contains("there is no working copy in ", "kv learn start week1");
+        learn("start", "week5");
+        learn("solution", "week5", "simple-ring", "--put");
+
+        assertThat(learn("check")).isEqualTo(1);
+
+        assertThat(run.output()).contains("Checking week5.", "done  simple-ring", "Next: simple-router");
+    }
+
+    @Test
     void theCopysPageHasTheHintsFolded() throws IOException {
         learn("start", "week1");
 
