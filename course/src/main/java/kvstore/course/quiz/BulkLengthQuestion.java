@@ -2,11 +2,12 @@ package kvstore.course.quiz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import kvstore.lab.Promise;
-import kvstore.net.resp.MalformedCommandException;
 
 /** Asks for the length prefix of a RESP bulk string, which counts bytes rather than characters. */
 final class BulkLengthQuestion implements QuestionKind {
@@ -40,7 +41,7 @@ final class BulkLengthQuestion implements QuestionKind {
     }
 
     /** Tries several lengths. The right one lets the parser find both the word and the following command. */
-    private static Observation run(String word, int about) {
+    private static Observation run(String word, int about) throws IOException {
         String right = EngineFixture.NOTHING;
         List<String> description = new ArrayList<>();
         for (int length = about - 2; length <= about + 2; length++) {
@@ -54,13 +55,13 @@ final class BulkLengthQuestion implements QuestionKind {
         return new Observation(right, description);
     }
 
-    private static boolean isRight(String word, int length) {
-        ChunkedParser pieces = new ChunkedParser();
+    private static boolean isRight(String word, int length) throws IOException {
         try {
-            pieces.arrive("*2\r\n$3\r\nGET\r\n$" + length + "\r\n" + word + "\r\nPING\r\n");
-        } catch (MalformedCommandException e) {
+            return ServerFixture.decode(
+                            "*2\r\n$3\r\nGET\r\n$" + length + "\r\n" + word + "\r\n" + ServerFixture.bytes("PING"))
+                    .equals(List.of("GET " + word, "PING"));
+        } catch (ProtocolException e) {
             return false;
         }
-        return pieces.commands().equals(List.of("GET " + word, "PING"));
     }
 }

@@ -4,11 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import kvstore.Compression;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
-import kvstore.StoreOptions;
-import kvstore.TableOptions;
 import kvstore.lab.Promise;
 
 /** Asks how much compression shrinks a table. */
@@ -52,23 +49,18 @@ final class CompressionQuestion implements QuestionKind {
     @Override
     public Question draw(SplittableRandom random) {
         Values values = RandomChoices.one(List.of(Values.values()), random);
-        Compression compression =
-                RandomChoices.one(List.of(Compression.NONE, Compression.LZ4, Compression.ZSTD), random);
         long seed = random.nextLong();
         return Question.choice(
-                List.of("Engine: leveled. Compression: " + compression.name().toLowerCase(Locale.ROOT) + ". "
+                List.of("Engine: week3. "
                         + ENTRIES
                         + " values of " + VALUE_BYTES + " bytes (" + values.words
                         + ") are put and flushed. With their keys, they have "
                         + bytesPut() + " bytes."),
                 "How large is the table, compared with these bytes?",
                 SIZES.theories(
-                        "LZ4 finds bytes that occurred before, and stores where they are. Zstandard does this better,"
-                                + " and also stores frequent bytes with fewer bits: a random digit, one of ten, needs"
-                                + " about half a byte. Neither can compress random bytes, so such a block is stored"
-                                + " uncompressed. The table also has a filter, an index and checksums."),
+                        "Deflate replaces bytes that occurred before with references, and stores frequent bytes with fewer bits: a random digit, one of ten, needs about half a byte. Nothing compresses random bytes. The table also has an index and checksums."),
                 random,
-                () -> flushed(values, compression, seed),
+                () -> flushed(values, seed),
                 AnswerExplanation.of(Promise.P13, Chapters.BLOCKS));
     }
 
@@ -80,13 +72,10 @@ final class CompressionQuestion implements QuestionKind {
         return EngineFixture.bytes(String.format(Locale.ROOT, "key-%06d", number));
     }
 
-    private static Observation flushed(Values values, Compression compression, long seed) throws IOException {
-        StoreOptions options = StoreOptions.defaults()
-                .withDurability(Durability.OS)
-                .withTables(TableOptions.DEFAULTS.withCompression(compression));
+    private static Observation flushed(Values values, long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         try (KeyValueStore store =
-                EngineFixture.of("leveled", Durability.OS).with(options).open()) {
+                EngineFixture.of(EngineFixture.WEEK3, Durability.OS).open()) {
             for (int i = 0; i < ENTRIES; i++) {
                 store.put(key(i), values.next(random));
             }

@@ -56,9 +56,9 @@ final class DamagedRecordQuestion implements QuestionKind {
         return List.of(
                 new CandidateAnswer(
                         writes.first(bad),
-                        "Recovery truncates the log at a bad record if no later record says that the bad one was"
+                        "Recovery ends at a bad record if no later record says that the bad one was"
                                 + " durable (each later synced_to is below its number). A power failure can leave such"
-                                + " a log. If a later record does say so, truncating would silently lose acknowledged"
+                                + " a log. If a later record does say so, ending there would silently lose acknowledged"
                                 + " writes."),
                 new CandidateAnswer(
                         EngineFixture.REFUSED,

@@ -6,7 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -21,21 +20,34 @@ import kvstore.StoreOptions;
 import kvstore.directory.FileNames;
 import kvstore.io.AppendFile;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.simple.lsm.SimpleLsmEngine;
+import kvstore.simple.map.SimpleMapEngine;
+import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real engine on a simulated disk, with helpers to tamper with its files. The 64 MiB memtables never fill, so only
- * explicit flushes write tables and runs are deterministic.
+ * A week's engine on a simulated disk, with helpers to tamper with its files. The memtables never fill and no work runs
+ * in the background, so only explicit flushes write tables and runs are deterministic.
  */
 record EngineFixture(StorageEngine engine, StoreOptions options, SimulatedDisk disk) {
+    static final StorageEngine WEEK1 = new SimpleMapEngine();
+    static final StorageEngine WEEK2 = new SimpleLsmEngine();
+    static final StorageEngine WEEK3 = new SimpleLeveledEngine();
+
     static final Path DIRECTORY = Path.of("data");
     static final String NOTHING = "nothing";
     static final String REFUSED = "it refuses to open: a file is damaged";
 
-    static EngineFixture of(String engine, Durability durability) {
+    static EngineFixture of(StorageEngine engine, Durability durability) {
         SimulatedDisk disk = new SimulatedDisk();
         return new EngineFixture(
-                StorageEngine.named(engine), StoreOptions.defaults().withDurability(durability), disk);
+                engine, StoreOptions.defaults().withDurability(durability).withBackgroundWork(false), disk);
+    }
+
+    /** Opens the store of a server. */
+    static KeyValueStore emptyStore() throws IOException {
+        return of(WEEK1, Durability.OS).open();
     }
 
     KeyValueStore open() throws IOException {
@@ -51,16 +63,8 @@ record EngineFixture(StorageEngine engine, StoreOptions options, SimulatedDisk d
         return new EngineFixture(engine, others, disk);
     }
 
-    /** Returns a file's contents, without the preallocated space at the end of a log. */
     byte[] bytesOf(String name) throws IOException {
-        byte[] bytes = disk.bytesOf(DIRECTORY.resolve(name));
-        int length = bytes.length;
-        if (name.equals(FileNames.LOG)) {
-            while (length > 0 && bytes[length - 1] == 0) {
-                length--;
-            }
-        }
-        return Arrays.copyOf(bytes, length);
+        return disk.bytesOf(DIRECTORY.resolve(name));
     }
 
     /** Returns a copy on a new disk with one file modified. */
@@ -102,14 +106,23 @@ record EngineFixture(StorageEngine engine, StoreOptions options, SimulatedDisk d
         try (KeyValueStore store = fresh().open()) {
             String held = all(store);
             description.add("opened; a scan of everything: " + held);
-            store.stats()
-                    .value("torn_tail")
-                    .ifPresent(bytes -> description.add("statistics: torn_tail: " + bytes + " bytes"));
             return new Observation("it holds " + held, description);
         } catch (CorruptionException e) {
             description.add(said(e));
             return new Observation(REFUSED, description);
         }
+    }
+
+    /** Reports the number of entries in all tables, including tombstones. */
+    static Observation entriesInTables(KeyValueStore store) {
+        List<TablePart> tables = store.picture().tables();
+        return new Observation(
+                String.valueOf(tables.stream().mapToLong(TablePart::entries).sum()),
+                tables.isEmpty()
+                        ? List.of("there is no table")
+                        : tables.stream()
+                                .map(table -> table.name() + ", entries: " + table.entries())
+                                .toList());
     }
 
     /** Returns an exception's message with the store directory removed from paths. */

@@ -34,7 +34,7 @@ final class FailedFsyncQuestion implements QuestionKind {
         String first = "get " + keys.get(0) + " returns " + values.get(0);
         return Question.choice(
                 List.of(
-                        "Engine: map. Durability: sync. The store stays open all the time:",
+                        "Engine: week1. Durability: sync. The store stays open all the time:",
                         "  put " + keys.get(0) + "=" + values.get(0) + " is acknowledged.",
                         "  put " + keys.get(1) + "=" + values.get(1) + " fails. " + what + " reports: " + error + ".",
                         "Then the disk works again: every later operation on it succeeds."),
@@ -61,7 +61,7 @@ final class FailedFsyncQuestion implements QuestionKind {
     }
 
     private static Observation failed(List<String> keys, List<String> values, Fault fault) throws IOException {
-        EngineFixture trial = EngineFixture.of("map", Durability.SYNC);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK1, Durability.SYNC);
         SimulatedDisk disk = trial.disk();
         List<String> description = new ArrayList<>();
         KeyValueStore store = trial.open();

@@ -2,19 +2,24 @@ package kvstore.course.quiz;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.zip.DataFormatException;
-import kvstore.filter.BloomFilter;
-import kvstore.filter.BloomFilterBuilder;
+import kvstore.Durability;
+import kvstore.KeyValueStore;
+import kvstore.StoreOptions;
+import kvstore.TableOptions;
+import kvstore.WriteBatch;
 import kvstore.lab.Promise;
 
-/** Asks how many false positives a Bloom filter produces. */
+/** Asks how many gets of absent keys a Bloom filter lets through to the disk. */
 final class FilterQuestion implements QuestionKind {
-    private static final int ASKED = 10_000;
-    private static final Buckets COUNTS = new Buckets(
-            List.of(0.5, 30.5, 300.5, 3000.5),
-            List.of("none", "1 to 30", "31 to 300", "301 to 3,000", "more than 3,000"));
+    private static final int KEYS = 2000;
+    private static final int VALUE_BYTES = 100;
+
+    /** Spreads consecutive gets over the blocks. */
+    private static final int STRIDE = 617;
+
+    private static final Buckets COUNTS =
+            new Buckets(List.of(0.5, 50.5, 500.5), List.of("none", "1 to 50", "51 to 500", "almost all"));
 
     @Override
     public String title() {
@@ -22,58 +27,45 @@ final class FilterQuestion implements QuestionKind {
     }
 
     @Override
-    public Question draw(SplittableRandom random) throws IOException {
-        int bits = RandomChoices.one(List.of(4, 6, 10, 14), random);
-        int keys = 1000 * (1 + random.nextInt(4));
+    public Question draw(SplittableRandom random) {
+        int bits = RandomChoices.one(List.of(0, 6, 10), random);
         String run = Integer.toString(random.nextInt(1000));
-        BloomFilter filter = filter(bits, keys, run);
         return Question.choice(
-                List.of("A table with " + keys + " keys has a Bloom filter with " + bits + " bits for each key: "
-                        + filter.bitCount() + " bits in total, and " + filter.probes()
-                        + (filter.probes() == 1 ? " probe" : " probes")
-                        + " for each key. The filter is checked for all " + keys + " keys, and then for " + ASKED
-                        + " keys that are not in the table."),
-                "How many of the " + ASKED + " absent keys does the filter let through?",
-                COUNTS.theories(String.format(
-                        Locale.ROOT,
-                        "The filter lets an absent key through if all %d bits of the key happen to be set. The expected"
-                                + " share is (1 - e^(-probes*keys/bits))^probes: here %.2f percent, or %.0f of %d. Five"
-                                + " more bits for each key make this share about ten times smaller. A filter never"
-                                + " rejects a key that is in the table.",
-                        filter.probes(),
-                        100 * filter.falsePositiveRate(keys),
-                        ASKED * filter.falsePositiveRate(keys),
-                        ASKED)),
+                List.of("Engine: week3, without a block cache. Its only table has " + KEYS + " keys, and "
+                        + (bits == 0
+                                ? "no filter."
+                                : "a Bloom filter with " + bits + " bits for each key and 7 probes.")
+                        + " A program gets " + KEYS + " absent keys, which lie between the table's keys."),
+                "How many of these gets read a block from the disk?",
+                COUNTS.theories(
+                        "A filter lets an absent key through if all its 7 bits happen to be set. That share is (1 - e^(-7/b))^7 for b bits per key: 0.8 % for 10, and 7 % for 6. Without a filter, the index names a block for every key, and only the block shows that the key is absent."),
                 random,
-                () -> asked(filter, keys, run),
+                () -> run(bits, run),
                 AnswerExplanation.of(Promise.P13, Chapters.FILTERS));
     }
 
-    private static BloomFilter filter(int bits, int keys, String run) {
-        BloomFilterBuilder builder = new BloomFilterBuilder(bits);
-        for (int i = 0; i < keys; i++) {
-            byte[] key = EngineFixture.bytes("there-" + run + "-" + i);
-            builder.add(key, 0, key.length);
+    private static Observation run(int bits, String run) throws IOException {
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK3, Durability.OS);
+        ReadCounter disk = new ReadCounter(trial.disk());
+        StoreOptions options = trial.options()
+                .withDisk(disk)
+                .withBlockCacheBytes(0)
+                .withTables(TableOptions.DEFAULTS.withFilterBitsPerKey(bits));
+        try (KeyValueStore store = trial.engine().open(EngineFixture.DIRECTORY, options)) {
+            WriteBatch batch = new WriteBatch();
+            for (int i = 0; i < KEYS; i++) {
+                batch.put(EngineFixture.bytes(i + "-" + run), new byte[VALUE_BYTES]);
+            }
+            store.write(batch);
+            store.flush();
+            int through = 0;
+            for (int i = 0; i < KEYS; i++) {
+                long before = disk.reads();
+                store.get(EngineFixture.bytes(i * STRIDE % KEYS + "-" + run + "-absent"));
+                through += disk.reads() > before ? 1 : 0;
+            }
+            return new Observation(
+                    COUNTS.of(through), List.of(through + " of " + KEYS + " gets have read from the disk"));
         }
-        try {
-            return BloomFilter.of(builder.build());
-        } catch (DataFormatException e) {
-            throw new IllegalStateException("a filter that was just built is none", e);
-        }
-    }
-
-    private static Observation asked(BloomFilter filter, int keys, String run) {
-        int denied = 0;
-        for (int i = 0; i < keys; i++) {
-            denied += filter.mayContain(EngineFixture.bytes("there-" + run + "-" + i)) ? 0 : 1;
-        }
-        int through = 0;
-        for (int i = 0; i < ASKED; i++) {
-            through += filter.mayContain(EngineFixture.bytes("absent-" + run + "-" + i)) ? 1 : 0;
-        }
-        return new Observation(
-                COUNTS.of(through),
-                List.of("of " + ASKED + " absent keys, the filter let " + through + " through; of " + keys
-                        + " present keys, it rejected " + denied));
     }
 }

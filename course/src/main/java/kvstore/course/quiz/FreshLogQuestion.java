@@ -23,7 +23,7 @@ final class FreshLogQuestion implements QuestionKind {
         int operations = keys.size() + 3 + random.nextInt(5);
         Map<String, String> live = new TreeMap<>();
         List<String> words = new ArrayList<>();
-        EngineFixture trial = EngineFixture.of("map", Durability.OS);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK1, Durability.OS);
         EngineFixture killed;
         try (KeyValueStore store = trial.open()) {
             for (int i = 0; i < operations; i++) {
@@ -43,14 +43,14 @@ final class FreshLogQuestion implements QuestionKind {
         }
         return Question.number(
                 List.of(
-                        "Engine: map. Durability: os. The log has these operations, each in its own record:",
+                        "Engine: week1. Durability: os. The log has these operations, each in its own record:",
                         "  " + String.join(", ", words) + ".",
                         "Then the process was killed."),
                 "The store is opened, and closed again. How many operations does wal.log have then?",
                 List.of(
                         new CandidateAnswer(
                                 String.valueOf(live.size()),
-                                "The log does not end with a mark, so the store was not closed. Recovery builds the"
+                                "Recovery builds the"
                                         + " map from the log, and writes the live entries to a new log. It fsyncs the"
                                         + " new log before the first read, because the old records may never have"
                                         + " reached the disk."),
@@ -65,7 +65,7 @@ final class FreshLogQuestion implements QuestionKind {
                         new CandidateAnswer(
                                 "0", "With this engine, the log is the store. No other file has the data.")),
                 () -> reopened(killed),
-                AnswerExplanation.of(Promise.P4, Chapters.MAP_STORE));
+                AnswerExplanation.of(Promise.P4, Chapters.DURABILITY));
     }
 
     private static Observation reopened(EngineFixture killed) throws IOException {

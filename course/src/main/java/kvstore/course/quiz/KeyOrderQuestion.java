@@ -33,7 +33,7 @@ final class KeyOrderQuestion implements QuestionKind {
         List<String> keys = RandomChoices.some(some, random, some.size());
         return Question.choice(
                 List.of(
-                        "Five keys are put into a store with the engine map, in this order:",
+                        "Five keys are put into a store with the engine week1, in this order:",
                         "  " + String.join(" ", keys)),
                 "In which order does a scan show them?",
                 List.of(
@@ -65,7 +65,7 @@ final class KeyOrderQuestion implements QuestionKind {
                                         + " of keys.")),
                 random,
                 () -> scanned(keys),
-                new AnswerExplanation(Promise.P13, "P13.2", Chapters.MAP_STORE));
+                new AnswerExplanation(Promise.P13, "P13.2", Chapters.DURABILITY));
     }
 
     private static int bytewise(String one, String other) {
@@ -83,7 +83,8 @@ final class KeyOrderQuestion implements QuestionKind {
     private static Observation scanned(List<String> keys) throws IOException {
         List<String> shown = new ArrayList<>();
         List<String> description = new ArrayList<>();
-        try (KeyValueStore store = EngineFixture.of("map", Durability.OS).open()) {
+        try (KeyValueStore store =
+                EngineFixture.of(EngineFixture.WEEK1, Durability.OS).open()) {
             for (String key : keys) {
                 store.put(EngineFixture.bytes(key), EngineFixture.bytes("-"));
             }

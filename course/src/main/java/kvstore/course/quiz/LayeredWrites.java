@@ -10,22 +10,23 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
 import kvstore.watch.StorePicture;
 import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random sequence of writes to a new {@code lsm} store, divided into parts. Each part but the last is flushed to a
+ * A random sequence of writes to a new store, divided into parts. Each part but the last is flushed to a
  * table; the last stays in the memtable.
  */
 record LayeredWrites(List<String> keys, List<List<Operation>> parts) {
     private static final int MAX_DRAWS = 1000;
 
     /** @param value the value, or {@code null} for a deletion */
-    record Operation(long sequence, String key, @Nullable String value) {
+    record Operation(String key, @Nullable String value) {
         @Override
         public String toString() {
-            return sequence + " " + (value == null ? "delete " + key : "put " + key + "=" + value);
+            return value == null ? "delete " + key : "put " + key + "=" + value;
         }
     }
 
@@ -49,7 +50,6 @@ record LayeredWrites(List<String> keys, List<List<Operation>> parts) {
         List<String> keys = RandomChoices.keys(random, 4);
         List<List<Operation>> parts = new ArrayList<>();
         SortedMap<String, String> live = new TreeMap<>();
-        long sequence = 0;
         for (int part = 0; part <= tables; part++) {
             List<Operation> operations = new ArrayList<>();
             int count = 2 + random.nextInt(3);
@@ -57,9 +57,7 @@ record LayeredWrites(List<String> keys, List<List<Operation>> parts) {
                 String key = RandomChoices.one(keys, random);
                 boolean delete = live.containsKey(key) && random.nextInt(3) == 0;
                 Operation operation = new Operation(
-                        ++sequence,
-                        key,
-                        delete ? null : RandomChoices.values(random, 1).get(0));
+                        key, delete ? null : RandomChoices.values(random, 1).get(0));
                 apply(operation, live);
                 operations.add(operation);
             }
@@ -99,8 +97,8 @@ record LayeredWrites(List<String> keys, List<List<Operation>> parts) {
     }
 
     /** Opens a new store and applies all parts to it. */
-    KeyValueStore store() throws IOException {
-        KeyValueStore store = EngineFixture.of("lsm", Durability.OS).open();
+    KeyValueStore store(StorageEngine engine) throws IOException {
+        KeyValueStore store = EngineFixture.of(engine, Durability.OS).open();
         try {
             for (int part = 0; part < parts.size(); part++) {
                 if (part > 0) {
@@ -128,12 +126,12 @@ record LayeredWrites(List<String> keys, List<List<Operation>> parts) {
     }
 
     /** Describes the store's memtable and tables, each with the operations that produced it. */
-    List<String> state() throws IOException {
-        try (KeyValueStore store = store()) {
+    List<String> state(StorageEngine engine) throws IOException {
+        try (KeyValueStore store = store(engine)) {
             StorePicture picture = store.picture();
             List<String> lines = new ArrayList<>();
             int part = parts.size() - 1;
-            lines.add("  memtable, " + versions(picture.memtables().get(0).entries()) + ":");
+            lines.add("  the memtable, written from:");
             lines.add("    " + words(parts.get(part)));
             for (TablePart table : picture.tables()) {
                 part--;
@@ -143,10 +141,6 @@ record LayeredWrites(List<String> keys, List<List<Operation>> parts) {
             }
             return lines;
         }
-    }
-
-    private static String versions(long count) {
-        return count == 1 ? "1 version" : count + " versions";
     }
 
     private static String words(List<Operation> operations) {

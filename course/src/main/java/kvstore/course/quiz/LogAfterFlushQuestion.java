@@ -20,7 +20,7 @@ final class LogAfterFlushQuestion implements QuestionKind {
         int before = 5 + random.nextInt(20);
         int laterKeys = 1 + random.nextInt(4);
         return Question.number(
-                List.of("Engine: lsm. The store is new. " + before
+                List.of("Engine: week2. The store is new. " + before
                         + " different keys are put, the store is flushed, and "
                         + (laterKeys == 1 ? "1 more key is" : laterKeys + " more keys are")
                         + " put. Then the process is killed."),
@@ -28,17 +28,16 @@ final class LogAfterFlushQuestion implements QuestionKind {
                 List.of(
                         new CandidateAnswer(
                                 String.valueOf(laterKeys),
-                                "A flush writes a durable table, and then deletes the log that has the same entries."
-                                        + " The next memtable has its own log. So recovery reads only the logs of a few"
-                                        + " memtables, however large the store is."),
+                                "A flush writes a durable table, and then replaces the log that has the same entries. So recovery"
+                                        + " replays only the writes since the last flush, however large the store is."),
                         new CandidateAnswer(
                                 String.valueOf(before + laterKeys),
-                                "That would be all puts since the beginning. With the engine map, the log has all"
+                                "That would be all puts since the beginning. With the engine week1, the log has all"
                                         + " data. With this engine, the tables have it."),
                         new CandidateAnswer(
                                 String.valueOf(before),
                                 "These puts are in sstable_0.db. The file and its name were fsynced before the log"
-                                        + " was deleted."),
+                                        + " was replaced."),
                         new CandidateAnswer(
                                 "0",
                                 "The puts after the flush are only in the memtable. They would be lost with the"
@@ -48,7 +47,7 @@ final class LogAfterFlushQuestion implements QuestionKind {
     }
 
     private static Observation killed(int before, int laterKeys) throws IOException {
-        EngineFixture trial = EngineFixture.of("lsm", Durability.OS);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK2, Durability.OS);
         EngineFixture killed;
         try (KeyValueStore store = trial.open()) {
             put(store, 1, before);

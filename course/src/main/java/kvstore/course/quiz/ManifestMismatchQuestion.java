@@ -53,7 +53,7 @@ final class ManifestMismatchQuestion implements QuestionKind {
         };
         return Question.choice(
                 List.of(
-                        "Engine: leveled. The store is closed. " + key + "=" + values.get(0)
+                        "Engine: week3. The store is closed. " + key + "=" + values.get(0)
                                 + " was put and flushed to sstable_0.db, then " + key + "=" + values.get(1)
                                 + " to sstable_1.db. The manifest names both. " + description,
                         "The directory has: " + String.join(" ", changed.disk().list(EngineFixture.DIRECTORY))),
@@ -69,7 +69,7 @@ final class ManifestMismatchQuestion implements QuestionKind {
     }
 
     private static EngineFixture closed(String key, List<String> values) throws IOException {
-        EngineFixture trial = EngineFixture.of("leveled", Durability.OS);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK3, Durability.OS);
         try (KeyValueStore store = trial.open()) {
             for (String value : values) {
                 store.put(EngineFixture.bytes(key), EngineFixture.bytes(value));

@@ -9,7 +9,7 @@ import kvstore.Durability;
 import kvstore.KeyValueStore;
 
 /**
- * A new {@code map} store whose process was killed after a few puts.
+ * A new store of week 1 whose process was killed after a few puts.
  *
  * @param keys the keys in write order
  * @param killed the store as the next process finds it
@@ -18,7 +18,7 @@ record MapWrites(Durability durability, List<String> keys, List<String> values, 
     static MapWrites draw(SplittableRandom random, Durability durability, int count) throws IOException {
         List<String> keys = RandomChoices.keys(random, count);
         List<String> values = RandomChoices.values(random, count);
-        EngineFixture trial = EngineFixture.of("map", durability);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK1, durability);
         try (KeyValueStore store = trial.open()) {
             for (int i = 0; i < count; i++) {
                 store.put(EngineFixture.bytes(keys.get(i)), EngineFixture.bytes(values.get(i)));
@@ -43,7 +43,7 @@ record MapWrites(Durability durability, List<String> keys, List<String> values, 
 
     /** Returns the introduction to the question. */
     String description() {
-        return "Engine: map. Durability: " + durability.name().toLowerCase(Locale.ROOT)
+        return "Engine: week1. Durability: " + durability.name().toLowerCase(Locale.ROOT)
                 + ". These puts were acknowledged, in this order.";
     }
 }

@@ -3,11 +3,8 @@ package kvstore.course.quiz;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import kvstore.KeyValueStore;
-import kvstore.explain.Step;
-import kvstore.explain.Trace;
 import kvstore.lab.Promise;
 
 /** Asks what a get returns if the memtable and tables hold several versions of a key. */
@@ -26,8 +23,9 @@ final class NewestVersionQuestion implements QuestionKind {
                         .filter(each -> hasVersionsToChooseFrom(layers.on(each)))
                         .toList(),
                 random);
-        List<String> state = new ArrayList<>(List.of("Engine: lsm. Each operation begins with its sequence number:"));
-        state.addAll(layers.state());
+        List<String> state = new ArrayList<>(
+                List.of("Engine: week2. The tables are listed newest first, and their operations oldest first:"));
+        state.addAll(layers.state(EngineFixture.WEEK2));
         return Question.choice(
                 state,
                 "What does get " + key + " return?",
@@ -57,7 +55,7 @@ final class NewestVersionQuestion implements QuestionKind {
                 new CandidateAnswer(
                         newest,
                         "The store searches the memtable first, and then the tables, newest first. It stops at the"
-                                + " first one that has the key. Within the memtable, the highest sequence number wins."
+                                + " first one that has the key. Each of them keeps only the last operation on a key."
                                 + " A tombstone ends the search too."),
                 new CandidateAnswer(
                         lastPut,
@@ -74,19 +72,9 @@ final class NewestVersionQuestion implements QuestionKind {
     }
 
     private static Observation got(LayeredWrites layers, String key) throws IOException {
-        Trace trace = new Trace();
-        List<String> description = new ArrayList<>();
-        try (KeyValueStore store = layers.store()) {
-            byte[] value = store.get(EngineFixture.bytes(key), trace);
-            trace.explanation().steps().forEach(step -> description.add(words(step)));
-            return new Observation(EngineFixture.text(value), description);
+        try (KeyValueStore store = layers.store(EngineFixture.WEEK2)) {
+            String value = EngineFixture.get(store, key);
+            return new Observation(value, List.of("get " + key + ": " + value));
         }
-    }
-
-    /** Formats one step of a lookup, without its duration. */
-    static String words(Step step) {
-        String why = step.why().isEmpty() ? "" : ": " + step.why();
-        return step.place().name() + ": " + step.action().name().toLowerCase(Locale.ROOT) + ", "
-                + step.outcome().name().toLowerCase(Locale.ROOT) + why;
     }
 }

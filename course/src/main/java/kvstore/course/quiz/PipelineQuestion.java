@@ -53,7 +53,7 @@ final class PipelineQuestion implements QuestionKind {
                                 ERROR,
                                 "That would be one answer to four commands. The client would wait for the other three.")),
                 random,
-                () -> run(commands, ServerFixture.bytes("MSET", number, "" + begin, text, "red")),
+                () -> run(commands, List.of("SET " + number + " " + begin, "SET " + text + " red")),
                 AnswerExplanation.of(Promise.P13, Chapters.COMMANDS));
     }
 
@@ -61,10 +61,18 @@ final class PipelineQuestion implements QuestionKind {
         return String.join(", ", answers);
     }
 
-    private static Observation run(List<String> commands, String entries) throws IOException {
+    private static String encode(List<String> commands) {
+        return String.join(
+                "",
+                commands.stream()
+                        .map(command -> ServerFixture.bytes(command.split(" ", -1)))
+                        .toList());
+    }
+
+    private static Observation run(List<String> commands, List<String> setup) throws IOException {
         try (ServerFixture trial = new ServerFixture()) {
-            trial.exchange(entries, 1);
-            List<String> answers = trial.exchange(String.join("\r\n", commands) + "\r\n", commands.size());
+            trial.exchange(encode(setup), setup.size());
+            List<String> answers = trial.exchange(encode(commands), commands.size());
             List<String> description = new ArrayList<>();
             for (int i = 0; i < answers.size(); i++) {
                 description.add(commands.get(i) + ": " + answers.get(i));

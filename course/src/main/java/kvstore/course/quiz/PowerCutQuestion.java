@@ -18,11 +18,11 @@ final class PowerCutQuestion implements QuestionKind {
 
     @Override
     public Question draw(SplittableRandom random) throws IOException {
-        Durability durability = RandomChoices.one(List.of(Durability.SYNC, Durability.OS, Durability.NONE), random);
+        Durability durability = RandomChoices.one(List.of(Durability.SYNC, Durability.OS), random);
         boolean power = random.nextInt(3) > 0;
         int synced = 2 + random.nextInt(4);
         int laterKeys = 1 + random.nextInt(5);
-        EngineFixture trial = EngineFixture.of("map", durability);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK1, durability);
         SimulatedDisk left;
         try (KeyValueStore store = trial.open()) {
             put(store, 1, synced);
@@ -36,7 +36,7 @@ final class PowerCutQuestion implements QuestionKind {
                     : disk.killed();
         }
         EngineFixture crashed = trial.on(left);
-        List<String> state = List.of("Engine: map. Durability: "
+        List<String> state = List.of("Engine: week1. Durability: "
                 + durability.name().toLowerCase(Locale.ROOT) + ". A program puts " + synced
                 + " keys and calls sync. After sync has returned, it puts " + laterKeys
                 + " more. All puts are acknowledged. Then "
@@ -46,7 +46,7 @@ final class PowerCutQuestion implements QuestionKind {
         return Question.number(
                 state,
                 "The store is opened. How many of the " + (synced + laterKeys) + " keys does it have?",
-                theories(durability, power, synced, synced + laterKeys),
+                theories(durability, synced, synced + laterKeys),
                 () -> keysThere(crashed),
                 AnswerExplanation.of(Promise.P1, Chapters.DURABILITY));
     }
@@ -57,9 +57,8 @@ final class PowerCutQuestion implements QuestionKind {
         }
     }
 
-    private static List<CandidateAnswer> theories(Durability durability, boolean power, int synced, int all) {
+    private static List<CandidateAnswer> theories(Durability durability, int synced, int all) {
         String mode = durability.name().toLowerCase(Locale.ROOT);
-        String crash = power ? "a power failure" : "a kill";
         return List.of(
                 new CandidateAnswer(
                         String.valueOf(all),
@@ -67,9 +66,6 @@ final class PowerCutQuestion implements QuestionKind {
                             case SYNC ->
                                 "In the mode sync, each put is fsynced before it is acknowledged. So it survives both"
                                         + " kinds of crash.";
-                            case NONE ->
-                                "In the mode none, there is no log. Acknowledged puts are only in the memory of the"
-                                        + " process.";
                             default ->
                                 "In the mode " + mode
                                         + ", an acknowledged put has been handed to the operating system. It survives"
@@ -81,9 +77,8 @@ final class PowerCutQuestion implements QuestionKind {
                                 ? "In the mode sync, a call of sync has nothing to do: each put was fsynced before it"
                                         + " was acknowledged."
                                 : "In every mode, sync makes all earlier puts durable (P1.2). Later puts are not"
-                                        + " fsynced in the mode " + mode + ". Whether " + crash
-                                        + " loses them depends on where they are: in the process, or in the operating"
-                                        + " system."),
+                                        + " fsynced in the mode " + mode + ". They are in the operating system's cache,"
+                                        + " which survives a kill of the process, but not a power failure."),
                 new CandidateAnswer(
                         "0",
                         "A crash does not remove data from the disk. In every mode, the puts before sync are there"

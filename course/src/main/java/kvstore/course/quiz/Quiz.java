@@ -23,52 +23,38 @@ public final class Quiz {
                     "week2",
                     new NewestVersionQuestion(),
                     new TombstoneScanQuestion(),
-                    new SnapshotQuestion(),
                     new TableEntriesQuestion(),
                     new LogAfterFlushQuestion(),
-                    new TablesSearchedQuestion(),
-                    new RangeQuestion()),
+                    new DeletedSpaceQuestion(),
+                    new MissingTableQuestion()),
             quiz(
                     "week3",
-                    new NextCompactionQuestion(),
-                    new TombstoneDropQuestion(),
                     new FilterQuestion(),
-                    new CacheQuestion(),
                     new CompressionQuestion(),
-                    new AmplificationQuestion(),
-                    new ManifestMismatchQuestion()),
+                    new ManifestMismatchQuestion(),
+                    new NextCompactionQuestion(),
+                    new TombstoneDropQuestion()),
             quiz(
                     "week4",
                     new SplitCommandsQuestion(),
                     new BulkLengthQuestion(),
                     new PipelineQuestion(),
                     new HalfCommandQuestion(),
-                    new RepeatedCommandQuestion(),
-                    new DeeperQuestion(new DeclaredLengthQuestion())),
+                    new RepeatedCommandQuestion()),
             quiz(
                     "week5",
                     new RingShareQuestion(),
                     new StoppedShardQuestion(),
                     new StaleCopyQuestion(),
                     new InterruptedJoinQuestion(),
-                    new DeeperQuestion(new MovedKeysQuestion()),
-                    new DeeperQuestion(new NeedlessMovesQuestion()),
-                    new DeeperQuestion(new NewOwnerQuestion()),
-                    new DeeperQuestion(new MultiKeyBatchQuestion()),
-                    new DeeperQuestion(new MergedScanQuestion()),
-                    new DeeperQuestion(new ServerListMismatchQuestion())),
+                    new RepeatedJoinQuestion()),
             quiz(
                     "week6",
                     new ReplicateQuestion(),
                     new UnshippedWritesQuestion(),
                     new WriteInDoubtQuestion(),
                     new ReplacedPrimaryQuestion(),
-                    new DeeperQuestion(new CopyWhileWritingQuestion()),
-                    new DeeperQuestion(new NextChangeQuestion()),
-                    new DeeperQuestion(new LostLeaderDataQuestion()),
-                    new DeeperQuestion(new ConfirmedWritesQuestion()),
-                    new DeeperQuestion(new PartitionedReadQuestion()),
-                    new DeeperQuestion(new OldLeaderQuestion())),
+                    new NewEpochQuestion()),
             quiz(
                     "week7",
                     new VoteQuestion(),
@@ -87,27 +73,25 @@ public final class Quiz {
                     new LastMembersQuestion()),
             quiz(
                     "week9",
-                    new ReplayIndexQuestion(),
-                    new LogClockQuestion(),
-                    new BatchedConditionsQuestion(),
-                    new SessionRetryQuestion(),
-                    new HashTagQuestion(),
-                    new ZoneFailureQuestion()),
+                    new RetriedWriteQuestion(),
+                    new DelayedWriteQuestion(),
+                    new GroupOutageQuestion(),
+                    new RestartedRouterQuestion(),
+                    new ResumedJoinQuestion()),
             quiz(
                     "week10",
-                    new ScanRightsQuestion(),
-                    new ConditionRightsQuestion(),
-                    new DiskThresholdQuestion(),
-                    new PrunedTablesQuestion(),
-                    new UnexpectedBackupFileQuestion(),
-                    new NewerLogEntryQuestion()),
+                    new LoginQuestion(),
+                    new ErrorCountQuestion(),
+                    new PercentileQuestion(),
+                    new RestoreQuestion(),
+                    new DrainQuestion()),
             quiz(
                     "week11",
                     new LostUpdateQuestion(),
                     new TransactionReadQuestion(),
                     new ReadSetQuestion(),
                     new SkewQuestion(),
-                    new PartialScanQuestion(),
+                    new PhantomQuestion(),
                     new DependencyCycleQuestion()));
 
     private final String week;
@@ -146,11 +130,6 @@ public final class Quiz {
     /** The number of questions. They are numbered from 1. */
     public int size() {
         return kinds.size();
-    }
-
-    /** Returns whether a question is about the tuned code. Such questions are the last of their week. */
-    boolean isDeeper(int number) {
-        return kinds.get(number - 1) instanceof DeeperQuestion;
     }
 
     /** Returns the topic of a question. */

@@ -57,9 +57,6 @@ public final class QuizCommand implements Callable<Integer> {
     @Nullable
     Integer number;
 
-    @Option(names = "--deeper", description = "Also ask the questions that --list marks as the deeper track.")
-    boolean deeper;
-
     @Option(names = "--list", description = "List the topics of the questions.")
     boolean list;
 
@@ -86,10 +83,7 @@ public final class QuizCommand implements Callable<Integer> {
         }
         List<Integer> asked = number != null
                 ? List.of(number)
-                : IntStream.rangeClosed(1, quiz.size())
-                        .filter(question -> deeper || !quiz.isDeeper(question))
-                        .boxed()
-                        .toList();
+                : IntStream.rangeClosed(1, quiz.size()).boxed().toList();
         try (LineSource answers = answers()) {
             session.ask(asked, answers);
         }

@@ -60,11 +60,10 @@ public final class QuizSession {
             }
             explain(question, prediction);
         }
-        String deeper = numbers.stream().anyMatch(quiz::isDeeper) ? " --deeper" : "";
         out.println("");
         say("Score: " + right + " right, " + wrong + " wrong, " + passed + " skipped of " + numbers.size()
                 + (single ? " question" : " questions") + ". 'kv quiz " + quiz.week() + " --seed " + seed
-                + (single ? " --question " + numbers.get(0) : deeper) + "' asks the same again.");
+                + (single ? " --question " + numbers.get(0) : "") + "' asks the same again.");
     }
 
     private void show(Question question) throws IOException {

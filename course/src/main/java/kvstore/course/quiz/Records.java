@@ -1,17 +1,25 @@
 package kvstore.course.quiz;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import kvstore.codec.OperationCursor;
 import kvstore.directory.FileNames;
-import kvstore.wal.LogReader;
-import kvstore.wal.ReadResult;
+import kvstore.simple.Bytes;
+import kvstore.simple.KeyValue;
+import kvstore.simple.log.LogReplay;
 
 /** Parses and formats the records of an intact write-ahead log. */
 final class Records {
+    // The layout of chapter 1.1.
+    private static final int FILE_HEADER_BYTES = 36;
+    private static final int HEADER_BYTES = 32;
+    private static final int LENGTH_AT = 8;
+    private static final int COUNT_AT = 12;
+    private static final int SYNCED_TO_AT = 24;
+
     private static final int ROW_BYTES = 16;
     private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
 
@@ -42,44 +50,28 @@ final class Records {
 
     /** The records of a trial's log, in order, without marks. */
     static List<Entry> of(EngineFixture trial) throws IOException {
-        int logEnd = trial.bytesOf(FileNames.LOG).length;
+        List<String> operations = new ArrayList<>();
+        LogReplay.replay(
+                trial.disk(), EngineFixture.DIRECTORY.resolve(FileNames.LOG), entry -> operations.add(words(entry)));
+        ByteBuffer log = Bytes.wrap(trial.bytesOf(FileNames.LOG));
         List<Entry> entries = new ArrayList<>();
-        try (LogReader reader = LogReader.open(trial.disk(), EngineFixture.DIRECTORY.resolve(FileNames.LOG))) {
-            for (ReadResult result = reader.next();
-                    result instanceof ReadResult.Batch || result instanceof ReadResult.Mark;
-                    result = reader.next()) {
-                if (result instanceof ReadResult.Batch batch) {
-                    end(entries, (int) batch.offset());
-                    entries.add(
-                            new Entry((int) batch.offset(), logEnd, reader.syncedTo(), operations(batch.operations())));
-                } else if (result instanceof ReadResult.Mark mark) {
-                    end(entries, (int) mark.offset());
-                }
+        int begin = FILE_HEADER_BYTES;
+        for (int done = 0; done < operations.size(); ) {
+            int end = begin + HEADER_BYTES + log.getInt(begin + LENGTH_AT);
+            int count = log.getInt(begin + COUNT_AT);
+            if (count > 0) {
+                entries.add(new Entry(
+                        begin, end, log.getLong(begin + SYNCED_TO_AT), operations.subList(done, done + count)));
             }
+            done += count;
+            begin = end;
         }
         return entries;
     }
 
-    private static void end(List<Entry> entries, int at) {
-        int last = entries.size() - 1;
-        if (last >= 0 && entries.get(last).end() > at) {
-            Entry entry = entries.get(last);
-            entries.set(last, new Entry(entry.begin(), at, entry.syncedTo(), entry.operations()));
-        }
-    }
-
-    private static List<String> operations(OperationCursor operations) {
-        List<String> words = new ArrayList<>();
-        while (operations.next()) {
-            String key = EngineFixture.text(operations.key());
-            words.add(
-                    switch (operations.kind()) {
-                        case PUT -> "put " + key + "=" + EngineFixture.text(operations.value());
-                        case DELETE -> "delete " + key;
-                        case DELETE_RANGE -> throw operations.kind().unsupported();
-                    });
-        }
-        return words;
+    private static String words(KeyValue entry) {
+        String key = EngineFixture.text(entry.key());
+        return entry.isTombstone() ? "delete " + key : "put " + key + "=" + EngineFixture.text(entry.value());
     }
 
     /** Returns a hex dump with offsets and an ASCII column. */

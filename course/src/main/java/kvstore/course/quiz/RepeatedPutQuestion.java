@@ -49,8 +49,10 @@ final class RepeatedPutQuestion implements QuestionKind {
     }
 
     private static Observation run(List<String> values, boolean repeated) throws IOException {
-        try (KeyValueStore old = EngineFixture.of("map", Durability.NONE).open();
-                KeyValueStore store = EngineFixture.of("map", Durability.NONE).open()) {
+        try (KeyValueStore old =
+                        EngineFixture.of(EngineFixture.WEEK1, Durability.NONE).open();
+                KeyValueStore store =
+                        EngineFixture.of(EngineFixture.WEEK1, Durability.NONE).open()) {
             StateMachine first = new StateMachine(old, rule -> {});
             first.apply(put(1, "A", 1, values.get(0)));
             first.apply(put(2, "B", 1, values.get(1)));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import kvstore.lab.Promise;
 
-/** Asks what a read returns from the main path's primary after it was replaced. */
+/** Asks what a read returns from the primary after it was replaced. */
 final class ReplacedPrimaryQuestion implements QuestionKind {
     @Override
     public String title() {
@@ -27,7 +27,7 @@ final class ReplacedPrimaryQuestion implements QuestionKind {
                 "What does the old primary reply to GET colour?",
                 List.of(
                         new CandidateAnswer(values.get(0), why),
-                        new CandidateAnswer(SimpleServers.ERROR, why),
+                        new CandidateAnswer(Replies.ERROR, why),
                         new CandidateAnswer(values.get(1), "Changes never travel back to the old primary.")),
                 random,
                 () -> run(values, acks),

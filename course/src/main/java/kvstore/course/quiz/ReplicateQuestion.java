@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import kvstore.lab.Promise;
 
-/** Asks how the main path's standby answers a duplicate, the next change or a gap. */
+/** Asks how the standby answers a duplicate, the next change or a gap. */
 final class ReplicateQuestion implements QuestionKind {
     @Override
     public String title() {

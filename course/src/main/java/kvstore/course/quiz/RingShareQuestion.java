@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import kvstore.lab.Promise;
 import kvstore.simple.sharding.Ring;
 
-/** Asks which share of the keys moves when a server joins the main path's ring. */
+/** Asks which share of the keys moves when a server joins the ring. */
 final class RingShareQuestion implements QuestionKind {
     @Override
     public String title() {

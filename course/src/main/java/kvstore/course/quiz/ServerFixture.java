@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -14,23 +16,21 @@ import java.util.ArrayList;
 import java.util.List;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
-import kvstore.net.ServedStore;
-import kvstore.net.link.Sockets;
-import kvstore.net.link.Timeouts;
-import kvstore.net.redis.RedisServer;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Commands;
+import kvstore.simple.server.Resp;
+import kvstore.simple.server.Server;
 
-/** A real server on a free loopback port, backed by a store on a simulated disk. */
+/** Week 4's server on a free loopback port, backed by a store on a simulated disk. */
 final class ServerFixture implements Closeable {
     private static final int TIMEOUT_MILLIS = 20_000;
 
     private final KeyValueStore store;
-    private final ServedStore service;
-    private final RedisServer server;
+    private final Server server;
 
     ServerFixture() throws IOException {
-        store = EngineFixture.of("map", Durability.OS).open();
-        service = new ServedStore(store, "map");
-        server = RedisServer.start(service, InetAddress.getLoopbackAddress().getHostAddress(), 0);
+        store = EngineFixture.of(EngineFixture.WEEK1, Durability.OS).open();
+        server = Server.start(0, new Commands(store));
     }
 
     /**
@@ -40,7 +40,7 @@ final class ServerFixture implements Closeable {
      * @return each reply as readable text
      */
     List<String> exchange(String bytes, int replies) throws IOException {
-        try (Socket client = Sockets.connect(Sockets.loopback(server.port()), Timeouts.CONNECT)) {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             client.setSoTimeout(TIMEOUT_MILLIS);
             client.getOutputStream().write(bytes.getBytes(UTF_8));
             BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1));
@@ -60,6 +60,21 @@ final class ServerFixture implements Closeable {
             bytes.append(word).append("\r\n");
         }
         return bytes.toString();
+    }
+
+    /** Returns the complete commands that the server's decoder finds in some bytes. */
+    static List<String> decode(String bytes) throws IOException {
+        InputStream in = new ByteArrayInputStream(bytes.getBytes(UTF_8));
+        List<String> commands = new ArrayList<>();
+        try {
+            for (Command command = Resp.readCommand(in); command != null; command = Resp.readCommand(in)) {
+                commands.add(String.join(
+                        " ", command.words().stream().map(EngineFixture::text).toList()));
+            }
+            return commands;
+        } catch (EOFException e) { // on a connection, the decoder would wait here
+            return commands;
+        }
     }
 
     private static String reply(BufferedReader in) throws IOException {
@@ -82,7 +97,6 @@ final class ServerFixture implements Closeable {
     @Override
     public void close() throws IOException {
         try (store;
-                service;
                 server) {
             return;
         }

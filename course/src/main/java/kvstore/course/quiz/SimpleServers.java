@@ -7,10 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import kvstore.KeyValueStore;
-import kvstore.StoreOptions;
-import kvstore.io.sim.SimulatedDisk;
-import kvstore.simple.map.SimpleMapEngine;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
@@ -19,14 +15,13 @@ import kvstore.simple.server.Reply;
 import kvstore.simple.sharding.Ring;
 import kvstore.simple.sharding.RouterMain;
 
-/** The main path's servers of weeks 5 and 6, on simulated disks and connected in memory. */
+/** The servers of weeks 5 and 6, on simulated disks and connected in memory. */
 final class SimpleServers {
     static final int ROUTER = 7540;
     static final List<Integer> SHARDS = List.of(7541, 7542);
     static final int NEW_SHARD = 7543;
     static final int PRIMARY = 7640;
     static final int STANDBY = 7641;
-    static final String ERROR = "an error";
 
     private final Map<Integer, Handler> servers = new HashMap<>();
     private Predicate<Command> losesRequest = command -> false;
@@ -38,17 +33,17 @@ final class SimpleServers {
     static SimpleServers sharded() throws IOException {
         SimpleServers all = new SimpleServers();
         for (int port = SHARDS.get(0); port <= NEW_SHARD; port++) {
-            all.servers.put(port, new Commands(emptyStore()));
+            all.servers.put(port, new Commands(EngineFixture.emptyStore()));
         }
-        all.servers.put(ROUTER, RouterMain.inMemory(emptyStore(), SHARDS, all::client));
+        all.servers.put(ROUTER, RouterMain.inMemory(EngineFixture.emptyStore(), SHARDS, all::client));
         return all;
     }
 
     /** Returns a primary and its standby. The primary ships only while it waits for an acknowledgement. */
     static SimpleServers replicated() throws IOException {
         SimpleServers all = new SimpleServers();
-        all.servers.put(PRIMARY, ReplicaMain.inMemory(emptyStore(), STANDBY, all::client));
-        all.servers.put(STANDBY, ReplicaMain.inMemory(emptyStore(), 0, all::client));
+        all.servers.put(PRIMARY, ReplicaMain.inMemory(EngineFixture.emptyStore(), STANDBY, all::client));
+        all.servers.put(STANDBY, ReplicaMain.inMemory(EngineFixture.emptyStore(), 0, all::client));
         return all;
     }
 
@@ -75,31 +70,12 @@ final class SimpleServers {
 
     /** Executes a client's command, whose words are separated by spaces. */
     Reply run(int port, String line) throws IOException {
-        return requireNonNull(servers.get(port)).handle(Command.of((Object[]) line.split(" ", -1)));
+        return Replies.run(requireNonNull(servers.get(port)), line);
     }
 
     /** Executes a client's command, and observes its reply or its failure. */
     Observation observe(int port, String line) {
-        String answer;
-        String detail = "";
-        try {
-            answer = shown(run(port, line));
-        } catch (IOException e) {
-            answer = ERROR;
-            detail = " (" + e.getMessage() + ")";
-        }
-        return new Observation(answer, List.of(line + " on port " + port + ": " + answer + detail));
-    }
-
-    private static String shown(Reply reply) throws IOException {
-        return switch (reply) {
-            case Reply.Int number -> Long.toString(number.value());
-            case Reply.Bulk bulk -> EngineFixture.text(bulk.value());
-            case Reply.Array array ->
-                EngineFixture.shown(
-                        array.items().stream().map(EngineFixture::text).toList());
-            default -> reply.as(Reply.Status.class).text();
-        };
+        return Replies.observe(requireNonNull(servers.get(port)), line, " on port " + port);
     }
 
     private Handler client(int port) {
@@ -113,9 +89,5 @@ final class SimpleServers {
             }
             return reply;
         };
-    }
-
-    private static KeyValueStore emptyStore() throws IOException {
-        return new EngineFixture(new SimpleMapEngine(), StoreOptions.defaults(), new SimulatedDisk()).open();
     }
 }

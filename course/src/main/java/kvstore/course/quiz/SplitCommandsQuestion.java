@@ -1,5 +1,6 @@
 package kvstore.course.quiz;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -55,10 +56,8 @@ final class SplitCommandsQuestion implements QuestionKind {
         return commands.isEmpty() ? EngineFixture.NOTHING : String.join(", ", commands);
     }
 
-    private static Observation run(String arrived) {
-        ChunkedParser pieces = new ChunkedParser();
-        pieces.arrive(arrived);
-        String read = shown(pieces.commands());
+    private static Observation run(String arrived) throws IOException {
+        String read = shown(ServerFixture.decode(arrived));
         return new Observation(read, List.of("the server's reader has read: " + read));
     }
 }

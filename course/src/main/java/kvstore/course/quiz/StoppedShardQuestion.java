@@ -30,7 +30,7 @@ final class StoppedShardQuestion implements QuestionKind {
                 "What does the client get?",
                 List.of(
                         new CandidateAnswer(scans ? key + " " + value : value, why),
-                        new CandidateAnswer(SimpleServers.ERROR, why),
+                        new CandidateAnswer(Replies.ERROR, why),
                         new CandidateAnswer(
                                 EngineFixture.NOTHING, "A router never reports an unreachable key as absent.")),
                 random,

@@ -1,14 +1,11 @@
 package kvstore.course.quiz;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.lab.Promise;
-import kvstore.sstable.SsTableInspector;
 import kvstore.watch.StorePicture.TablePart;
 
 /** Asks how many entries a flush writes to the table. */
@@ -26,8 +23,7 @@ final class TableEntriesQuestion implements QuestionKind {
         int live = LayeredWrites.applied(operations).size();
         return Question.number(
                 List.of(
-                        "Engine: lsm. The store is new. Its memtable has these operations, each with its sequence"
-                                + " number:",
+                        "Engine: week2. The store is new. It executes these operations:",
                         "  "
                                 + String.join(
                                         ", ",
@@ -40,12 +36,10 @@ final class TableEntriesQuestion implements QuestionKind {
                         new CandidateAnswer(
                                 String.valueOf(distinct(layers)),
                                 "The table has one entry for each key that was put or deleted: its newest version."
-                                        + " Only a snapshot could need an older version, and the snapshot keeps the"
-                                        + " memtable. If the newest version is a deletion, the entry is a tombstone."),
+                                        + " If that is a deletion, the entry is a tombstone."),
                         new CandidateAnswer(
                                 String.valueOf(operations.size()),
-                                "That is the number of versions in the memtable. It keeps them for snapshots, but a"
-                                        + " table does not."),
+                                "That is the number of operations in the log. The memtable keeps one entry for each key."),
                         new CandidateAnswer(
                                 String.valueOf(live),
                                 "That is the number of keys with a value. But a deleted key needs a tombstone,"
@@ -63,19 +57,15 @@ final class TableEntriesQuestion implements QuestionKind {
     }
 
     private static Observation flushed(List<LayeredWrites.Operation> operations) throws IOException {
-        EngineFixture trial = EngineFixture.of("lsm", Durability.OS);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK2, Durability.OS);
         try (KeyValueStore store = trial.open()) {
             LayeredWrites.write(operations, store);
             store.flush();
             TablePart table = store.picture().tables().get(0);
-            List<String> description = new ArrayList<>();
-            Path file = EngineFixture.DIRECTORY.resolve(table.name());
-            SsTableInspector.describe(trial.disk(), file, line -> {
-                if (line.startsWith("entries") || line.startsWith("keys") || line.startsWith("offset")) {
-                    description.add(line);
-                }
-            });
-            return new Observation(String.valueOf(table.entries()), description);
+            return new Observation(
+                    String.valueOf(table.entries()),
+                    List.of(table.name() + " has " + table.entries() + " entries, " + table.firstKey() + " to "
+                            + table.lastKey()));
         }
     }
 }

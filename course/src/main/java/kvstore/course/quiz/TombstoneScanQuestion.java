@@ -21,8 +21,9 @@ final class TombstoneScanQuestion implements QuestionKind {
                 2,
                 drawn -> !live(drawn).equals(withoutDeletions(drawn))
                         && !live(drawn).equals(ofMemtable(drawn)));
-        List<String> state = new ArrayList<>(List.of("Engine: lsm. Each operation begins with its sequence number:"));
-        state.addAll(layers.state());
+        List<String> state = new ArrayList<>(
+                List.of("Engine: week2. The tables are listed newest first, and their operations oldest first:"));
+        state.addAll(layers.state(EngineFixture.WEEK2));
         return Question.choice(
                 state,
                 "What does a scan of everything show?",
@@ -71,7 +72,7 @@ final class TombstoneScanQuestion implements QuestionKind {
     }
 
     private static Observation scanned(LayeredWrites layers) throws IOException {
-        try (KeyValueStore store = layers.store()) {
+        try (KeyValueStore store = layers.store(EngineFixture.WEEK2)) {
             String shown = EngineFixture.all(store);
             return new Observation(shown, List.of("scan of everything: " + shown));
         }

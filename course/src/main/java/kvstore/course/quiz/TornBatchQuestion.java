@@ -26,7 +26,7 @@ final class TornBatchQuestion implements QuestionKind {
         int count = 3 + random.nextInt(3);
         List<String> keys = RandomChoices.keys(random, count);
         List<String> values = RandomChoices.values(random, count);
-        EngineFixture trial = EngineFixture.of("map", Durability.OS);
+        EngineFixture trial = EngineFixture.of(EngineFixture.WEEK1, Durability.OS);
         EngineFixture killed;
         try (KeyValueStore store = trial.open()) {
             store.put(EngineFixture.bytes("zebra"), EngineFixture.bytes("striped"));
@@ -44,7 +44,7 @@ final class TornBatchQuestion implements QuestionKind {
         EngineFixture torn = killed.changed(FileNames.LOG, bytes -> Arrays.copyOf(bytes, end));
 
         List<String> state = new ArrayList<>();
-        state.add("Engine: map. Durability: os. After a put of zebra, one batch of " + count + " puts was written: "
+        state.add("Engine: week1. Durability: os. After a put of zebra, one batch of " + count + " puts was written: "
                 + String.join(", ", record.operations()) + ". Then "
                 + (power
                         ? "the power failed, and the disk has "

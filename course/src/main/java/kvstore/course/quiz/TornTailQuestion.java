@@ -50,8 +50,8 @@ final class TornTailQuestion implements QuestionKind {
                 new CandidateAnswer(
                         writes.first(count - 1),
                         "A record is valid only as a whole, because its checksum covers all of it. No later record"
-                                + " says that this one was durable, so it is a torn tail. Recovery truncates the log"
-                                + " there, and reports the size of the tail."),
+                                + " says that this one was durable, so it is a torn tail. Recovery ignores it, and"
+                                + " writes a new log."),
                 new CandidateAnswer(
                         MapWrites.holding(writes.keys(), cut),
                         "The store would return a value that was never written."),

@@ -3,7 +3,6 @@ package kvstore.course.quiz;
 import java.io.IOException;
 import java.util.List;
 import kvstore.ConflictException;
-import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.StoreTransaction;
 import kvstore.optimistic.Isolation;
@@ -16,14 +15,13 @@ final class TransactionFixture {
 
     private TransactionFixture() {}
 
-    /** Opens an empty store with the product's transactions. */
+    /** Opens an empty store whose transactions are serializable. */
     static KeyValueStore open() throws IOException {
-        return EngineFixture.of("map", Durability.OS).open();
+        return open(Isolation.SERIALIZABLE);
     }
 
-    /** Opens an empty store with the lesson's transactions. */
     static KeyValueStore open(Isolation isolation) throws IOException {
-        return new OptimisticStore(open(), isolation);
+        return new OptimisticStore(EngineFixture.emptyStore(), isolation);
     }
 
     /** Returns the sentence that names and defines an isolation level. */

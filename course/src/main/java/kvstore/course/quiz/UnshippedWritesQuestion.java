@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import kvstore.lab.Promise;
 
-/** Asks which acknowledged writes survive a failover of the main path's primary. */
+/** Asks which acknowledged writes survive a failover of the primary. */
 final class UnshippedWritesQuestion implements QuestionKind {
     @Override
     public String title() {

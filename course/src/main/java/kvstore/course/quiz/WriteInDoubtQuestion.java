@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import kvstore.lab.Promise;
 import kvstore.simple.server.Command;
 
-/** Asks whether a write that failed on the main path's primary survives a failover. */
+/** Asks whether a write that failed on the primary survives a failover. */
 final class WriteInDoubtQuestion implements QuestionKind {
     @Override
     public String title() {
@@ -31,7 +31,7 @@ final class WriteInDoubtQuestion implements QuestionKind {
                 List.of(
                         new CandidateAnswer(values.get(0), why),
                         new CandidateAnswer(values.get(1), why),
-                        new CandidateAnswer(SimpleServers.ERROR, "The new primary knows nothing of the failure.")),
+                        new CandidateAnswer(Replies.ERROR, "The new primary knows nothing of the failure.")),
                 random,
                 () -> run(values, arrives),
                 AnswerExplanation.of(Promise.P11, Chapters.ACKNOWLEDGEMENTS));

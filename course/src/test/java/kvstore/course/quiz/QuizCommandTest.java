@@ -22,49 +22,39 @@ class QuizCommandTest {
     void listSaysWhatTheQuestionsAreAbout(String week) {
         assertThat(run.kv("quiz", week, "--list")).isZero();
 
-        assertThat(run.output().lines()).hasSizeGreaterThanOrEqualTo(6).allMatch(line -> line.matches("[0-9]\\. .+"));
+        assertThat(run.output().lines()).hasSize(Quiz.of(week).size()).allMatch(line -> line.matches("[0-9]\\. .+"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"week1", "week2", "week3"})
     void skippedQuestionsAreExplainedAndCounted(String week) {
-        assertThat(run.input("\n".repeat(7)).kv("quiz", week, "--seed", "3")).isZero();
+        int size = Quiz.of(week).size();
+        assertThat(run.input("\n".repeat(size)).kv("quiz", week, "--seed", "3")).isZero();
 
         assertThat(run.output())
                 .contains(
-                        "Question 1 of 7: ",
-                        "Question 7 of 7: ",
+                        "Question 1 of " + size + ": ",
+                        "Question " + size + " of " + size + ": ",
                         "The engine was run:",
                         "Why: ",
                         "Rule P",
                         "docs/contracts/")
-                .contains("Score: 0 right, 0 wrong, 7 skipped of 7 questions. 'kv quiz " + week + " --seed 3'");
+                .contains("Score: 0 right, 0 wrong, " + size + " skipped of " + size + " questions. 'kv quiz " + week
+                        + " --seed 3'");
         assertThat(run.output().lines()).allMatch(line -> line.length() <= 80);
         assertThat(run.errors()).isEmpty();
     }
 
     @Test
-    void deeperTrackIsAskedOnlyOnRequest() {
-        assertThat(run.input("\n".repeat(10)).kv("quiz", "week6", "--seed", "3"))
-                .isZero();
-        assertThat(run.output()).contains("Question 4 of 4").doesNotContain("deeper");
-
-        assertThat(run.input("\n".repeat(10)).kv("quiz", "week6", "--seed", "3", "--deeper"))
-                .isZero();
-        assertThat(run.output().replaceAll("\\s+", " "))
-                .contains("Question 10 of 10", "(deeper track)", "'kv quiz week6 --seed 3 --deeper' asks");
-    }
-
-    @Test
     void rightNumberIsRightAndAWrongOneIsExplained() {
-        run.input("\n").kv("quiz", "week2", "--seed", "5", "--question", "4");
+        run.input("\n").kv("quiz", "week2", "--seed", "5", "--question", "3");
         int answer = Integer.parseInt(answer());
 
-        run.input(answer + "\n").kv("quiz", "week2", "--seed", "5", "--question", "4");
+        run.input(answer + "\n").kv("quiz", "week2", "--seed", "5", "--question", "3");
         assertThat(run.output())
                 .contains("Right: " + answer + ".", "Score: 1 right, 0 wrong, 0 skipped of 1 question.");
 
-        assertThat(run.input((answer + 90) + "\n").kv("quiz", "week2", "--seed", "5", "--question", "4"))
+        assertThat(run.input((answer + 90) + "\n").kv("quiz", "week2", "--seed", "5", "--question", "3"))
                 .isZero();
         assertThat(run.output())
                 .contains(

@@ -34,8 +34,8 @@ class QuizTest {
 
     @ParameterizedTest
     @MethodSource("weeks")
-    void everyWeekHasSixQuestionsOrMore(String week) {
-        assertThat(Quiz.of(week).size()).isGreaterThanOrEqualTo(6);
+    void everyWeekHasFiveToEightQuestions(String week) {
+        assertThat(Quiz.of(week).size()).isBetween(5, 8);
     }
 
     @ParameterizedTest(name = "{0}, question {1}: {2}")
