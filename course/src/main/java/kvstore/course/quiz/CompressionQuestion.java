@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import kvstore.Durability;
+import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.lab.Promise;
 
@@ -54,13 +55,13 @@ final class CompressionQuestion implements QuestionKind {
                 List.of("Engine: week3. "
                         + ENTRIES
                         + " values of " + VALUE_BYTES + " bytes (" + values.words
-                        + ") are put and flushed. With their keys, they have "
+                        + ") are put and compacted. With their keys, they have "
                         + bytesPut() + " bytes."),
                 "How large is the table, compared with these bytes?",
                 SIZES.theories(
                         "Deflate replaces bytes that occurred before with references, and stores frequent bytes with fewer bits: a random digit, one of ten, needs about half a byte. Nothing compresses random bytes. The table also has an index and checksums."),
                 random,
-                () -> flushed(values, seed),
+                () -> compacted(values, seed),
                 AnswerExplanation.of(Promise.P13, Chapters.BLOCKS));
     }
 
@@ -72,20 +73,20 @@ final class CompressionQuestion implements QuestionKind {
         return EngineFixture.bytes(String.format(Locale.ROOT, "key-%06d", number));
     }
 
-    private static Observation flushed(Values values, long seed) throws IOException {
+    private static Observation compacted(Values values, long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         try (KeyValueStore store =
                 EngineFixture.of(EngineFixture.WEEK3, Durability.OS).open()) {
             for (int i = 0; i < ENTRIES; i++) {
                 store.put(key(i), values.next(random));
             }
-            store.flush();
+            store.compact(KeyRange.all());
             long bytes = store.stats().value("table_size").orElseThrow();
             double share = (double) bytes / bytesPut();
             return new Observation(
                     SIZES.of(share),
                     List.of(String.format(
-                            Locale.ROOT, "flushed; table_size: %d bytes, %.0f percent", bytes, 100 * share)));
+                            Locale.ROOT, "compacted; table_size: %d bytes, %.0f percent", bytes, 100 * share)));
         }
     }
 }
