@@ -8,6 +8,7 @@ import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Failures;
+import kvstore.cli.terminal.HomePath;
 import kvstore.course.learn.CourseStatus;
 import kvstore.course.learn.Learning;
 import kvstore.course.learn.SourceWatcher;
@@ -44,7 +45,7 @@ final class LearnCheckCommand implements Callable<Integer> {
     @Nullable
     String week;
 
-    @Option(names = "--into", paramLabel = "DIR", description = WeekArguments.INTO)
+    @Option(names = "--into", paramLabel = "DIR", converter = HomePath.class, description = WeekArguments.INTO)
     @Nullable
     String into;
 

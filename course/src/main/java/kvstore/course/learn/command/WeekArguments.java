@@ -21,11 +21,7 @@ public final class WeekArguments {
             description = "Which exercises: ${COMPLETION-CANDIDATES}.")
     String name = "";
 
-    @Option(
-            names = "--into",
-            paramLabel = "DIR",
-            converter = HomePath.class,
-            description = "Where the working copy is. Default: learn/WEEK in the repository.")
+    @Option(names = "--into", paramLabel = "DIR", converter = HomePath.class, description = INTO)
     @Nullable
     String into;
 
