@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import kvstore.CorruptionException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
@@ -26,6 +28,7 @@ import kvstore.WriteBatch;
 import kvstore.WrongEngineException;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
+import kvstore.io.ForwardingDisk;
 import kvstore.io.sim.CrashState;
 import kvstore.io.sim.DiskHistory;
 import kvstore.io.sim.Fault;
@@ -42,6 +45,10 @@ import kvstore.simple.adapter.SimpleStore;
 import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.lsm.SimpleLsmEngine;
 import kvstore.simple.map.SimpleMapEngine;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Commands;
+import kvstore.simple.server.Reply;
+import kvstore.simple.server.ServerEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -241,6 +248,33 @@ class SimpleEnginesIT {
                 }
             }
             assertThatThrownBy(() -> snapshot.get(bytes("a"))).isInstanceOf(IllegalStateException.class);
+        }
+    }
+
+    @Test
+    void serverReadsWhileAWriteWaitsForTheDisk() throws Exception {
+        AtomicReference<Runnable> duringFsync = new AtomicReference<>(() -> {});
+        ForwardingDisk slow = new ForwardingDisk(disk) {
+            @Override
+            public void forceDirectory(Path directory) throws IOException {
+                duringFsync.getAndSet(() -> {}).run();
+                super.forceDirectory(directory);
+            }
+        };
+        try (KeyValueStore store =
+                new ServerEngine().open(DATA, options.withDisk(slow).withMemtableBytes(4096))) {
+            Commands commands = new Commands(store);
+            commands.handle(Command.of("SET", "a", "x".repeat(5000)));
+            FutureTask<List<Reply>> reads = new FutureTask<>(() ->
+                    List.of(commands.handle(Command.of("GET", "b")), commands.handle(Command.of("DBSIZE"))));
+            duringFsync.set(() -> {
+                Thread.ofVirtual().start(reads);
+                assertThat(reads).succeedsWithin(Duration.ofMinutes(1));
+            });
+
+            commands.handle(Command.of("SET", "b", "2")); // freezes the memtable, under all locks of a writer
+
+            assertThat(reads.resultNow()).containsExactly(Reply.nil(), new Reply.Int(1));
         }
     }
 
