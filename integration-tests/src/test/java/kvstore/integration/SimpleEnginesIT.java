@@ -265,8 +265,8 @@ class SimpleEnginesIT {
                 new ServerEngine().open(DATA, options.withDisk(slow).withMemtableBytes(4096))) {
             Commands commands = new Commands(store);
             commands.handle(Command.of("SET", "a", "x".repeat(5000)));
-            FutureTask<List<Reply>> reads = new FutureTask<>(() ->
-                    List.of(commands.handle(Command.of("GET", "b")), commands.handle(Command.of("DBSIZE"))));
+            FutureTask<List<Reply>> reads = new FutureTask<>(
+                    () -> List.of(commands.handle(Command.of("GET", "b")), commands.handle(Command.of("DBSIZE"))));
             duringFsync.set(() -> {
                 Thread.ofVirtual().start(reads);
                 assertThat(reads).succeedsWithin(Duration.ofMinutes(1));

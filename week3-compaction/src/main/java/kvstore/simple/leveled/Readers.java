@@ -1,13 +1,12 @@
 package kvstore.simple.leveled;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** Reference counts of the versions that reads are using. The lock is never held during disk I/O. */
 final class Readers {
     private final Supplier<Version> current;
-    private final Map<Version, Integer> counts = new IdentityHashMap<>();
+    private final IdentityHashMap<Version, Integer> counts = new IdentityHashMap<>();
 
     Readers(Supplier<Version> current) {
         this.current = current;
