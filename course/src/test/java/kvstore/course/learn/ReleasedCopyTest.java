@@ -103,6 +103,17 @@ class ReleasedCopyTest {
         assertCheckPasses(week);
     }
 
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    @LongTest
+    void allTracksOfVersion09KeepTheirEditsAndPass(Week week) throws IOException {
+        RecordedCopies.ALL_TRACKS_09.restore(week, student);
+
+        assertEditsAreMerged(week, givenSources(week));
+
+        assertCheckPasses(week);
+    }
+
     /** Such a student has also written the methods that create and open tables, whose type was SSTable. */
     @Test
     @LongTest
