@@ -13,7 +13,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -37,7 +36,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.repeat.LongTest;
 
@@ -300,59 +298,7 @@ class LayersIT {
             .haveNameMatching("kvstore\\.net\\.(Address|link\\.Sockets)");
 
     @ArchTest
-    static void thePartsOfTheNetworkUseOnlyEarlierOnes(JavaClasses classes) {
-        checkOrder(
-                classes,
-                "kvstore.net.",
-                "link",
-                "client",
-                "memory",
-                "listen",
-                "http",
-                "watches",
-                "store",
-                "server",
-                "resp",
-                "redis");
-    }
-
-    @ArchTest
-    static void thePartsOfANodeUseOnlyEarlierOnes(JavaClasses classes) {
-        checkOrder(
-                classes,
-                "kvstore.cluster.",
-                "contacts",
-                "health",
-                "state",
-                "group",
-                "ratis",
-                "scatter",
-                "crossshard",
-                "peers",
-                "requests",
-                "members",
-                "hosting",
-                "placement",
-                "node");
-    }
-
-    @ArchTest
-    static void thePartsOfTheEtcdApiUseOnlyEarlierOnes(JavaClasses classes) {
-        checkOrder(classes, "kvstore.etcd.", "mvcc", "watch", "snapshot", "server", "migration");
-    }
-
-    private static void checkOrder(JavaClasses classes, String parent, String... parts) {
-        for (int i = 0; i + 1 < parts.length; i++) {
-            String[] later =
-                    Stream.of(parts).skip(i + 1).map(part -> parent + part).toArray(String[]::new);
-            noClasses()
-                    .that()
-                    .resideInAPackage(parent + parts[i])
-                    .should()
-                    .dependOnClassesThat(resideInAnyPackage(later))
-                    .check(classes);
-        }
-    }
+    static final ArchTests packageOrder = ArchTests.in(PackageOrderRules.class);
 
     @ArchTest
     static final ArchRule onlyTheEdgeOpensConnections = noClasses()

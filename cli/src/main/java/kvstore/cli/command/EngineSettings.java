@@ -28,7 +28,7 @@ public final class EngineSettings {
         return NAMES.stream()
                 .filter(name -> switch (name) {
                     case "durability" -> true;
-                    case "memtable" -> engine.week() >= 2;
+                    case "memtable" -> engine.week() >= 2 || !Engines.isSimple(engine); // it limits the log of map
                     case "background" -> engine.week() >= 2 && Engines.isSimple(engine) && !isOwn;
                     default -> engine.week() >= 3 && !isOwn;
                 })

@@ -15,6 +15,7 @@ import kvstore.simple.KeyValue;
 import kvstore.simple.adapter.SimpleStore.Change;
 import kvstore.simple.log.WriteAheadLog;
 import kvstore.watch.StorePicture.TablePart;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link BackgroundLsm} without threads: a flush runs when the test says so, and so every failure repeats. */
 final class SteppedTree {
@@ -74,7 +75,7 @@ final class SteppedTree {
         }
 
         @Override
-        public KeyValue get(byte[] key) throws IOException {
+        public @Nullable KeyValue get(byte[] key) throws IOException {
             KeyValue entry = tables.get(key);
             duringGet.run();
             return entry;

@@ -27,6 +27,7 @@ import kvstore.simple.KeyValue;
 import kvstore.simple.lsm.MergeIterator;
 import kvstore.simple.lsm.SSTable;
 import kvstore.simple.lsm.Tables;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,7 @@ class BackgroundCompactionTest {
     private LeveledTables tables;
 
     /** An entry to flush as soon as the merge has written table 4, its first output. */
-    private KeyValue flushedDuringMerge;
+    private @Nullable KeyValue flushedDuringMerge;
 
     private int flushedAt;
 
