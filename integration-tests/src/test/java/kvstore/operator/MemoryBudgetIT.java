@@ -79,9 +79,10 @@ class MemoryBudgetIT {
         }
     }
 
-    /** Uses the collector of a server, which rounds large arrays up to whole regions. */
+    /** Uses the collector of a server, which rounds large arrays up to whole regions. The thread pools grow with the processors. */
     private static List<String> kv() throws IOException, InterruptedException {
-        List<String> command = BuiltJar.kv("-Xmx128m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError");
+        List<String> command =
+                BuiltJar.kv("-Xmx128m", "-XX:+UseG1GC", "-XX:ActiveProcessorCount=8", "-XX:+ExitOnOutOfMemoryError");
         command.remove("-XX:+UseSerialGC");
         return command;
     }
@@ -115,6 +116,9 @@ class MemoryBudgetIT {
             for (Future<Boolean> done : threads.invokeAll(clients)) {
                 done.get();
             }
+            Crowds.setAtOnce(redisPorts.getLast(), Sample.of(2_000, 3_000), random);
+            Crowds.sendCompressed(grpcPorts.getLast());
+            Crowds.freeze(redisPorts.getLast(), maxValueBytes);
         } catch (Exception e) {
             throw new AssertionError(logs(), e);
         }

@@ -1,23 +1,16 @@
 package kvstore.operator;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static kvstore.operator.DigestingRedis.bytes;
+import static kvstore.operator.DigestingRedis.digest;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -25,7 +18,9 @@ import java.util.stream.Stream;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.net.KvClient;
-import org.jspecify.annotations.Nullable;
+import kvstore.net.Watch;
+import kvstore.net.WatchNews;
+import kvstore.net.WatchQuery;
 
 /**
  * Sends random commands over both protocols, and checks each reply. It writes only its own keys, which it compares with a
@@ -74,12 +69,9 @@ final class RandomClient {
         return value;
     }
 
-    void run(int grpcPort, int redisPort, int steps) throws IOException {
+    void run(int grpcPort, int redisPort, int steps) throws IOException, InterruptedException {
         try (KvClient grpc = connect(grpcPort);
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), redisPort)) {
-            Redis redis = new Redis(
-                    new BufferedInputStream(socket.getInputStream()),
-                    new BufferedOutputStream(socket.getOutputStream()));
+                DigestingRedis redis = DigestingRedis.connect(redisPort)) {
             for (int step = 0; step < steps; step++) {
                 step(grpc, redis);
             }
@@ -89,10 +81,10 @@ final class RandomClient {
         }
     }
 
-    private void step(KvClient grpc, Redis redis) throws IOException {
+    private void step(KvClient grpc, DigestingRedis redis) throws IOException, InterruptedException {
         String key = prefix + random.nextInt(OWN_KEYS);
         byte[] old = model.get(key);
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(17)) {
             case 0, 1 -> assertThat(redis.ask("SET", key, newValue(key))).isEqualTo("+OK");
             case 2, 3 -> grpc.put(bytes(key), newValue(key));
             case 4, 5 -> {
@@ -117,6 +109,10 @@ final class RandomClient {
                         .containsOnly(":1");
             case 11 -> getAsynchronously(grpc, sharedKeys());
             case 12 -> scan(grpc);
+            case 13 -> assertThat(redis.ask("SCAN", 0, "COUNT", 20)).startsWith("[");
+            case 14 ->
+                assertThat(redis.ask("KEYS", prefix + "*").split("bytes", -1)).hasSize(model.size() + 1);
+            case 15 -> watchOwnKeys(grpc);
             default -> {
                 byte[] value = newValue(key);
                 Stream<Object[]> transaction = Stream.of(
@@ -151,7 +147,7 @@ final class RandomClient {
     }
 
     /** Only a command that could never fit may be refused. */
-    private static void multiGet(Redis redis, List<Integer> keys) throws IOException {
+    private static void multiGet(DigestingRedis redis, List<Integer> keys) throws IOException {
         String reply = redis.ask(Stream.concat(Stream.of("MGET"), keys.stream().map(i -> "shared" + i))
                 .toArray());
         long bytes = keys.stream().mapToLong(RandomClient::sharedBytes).sum();
@@ -167,9 +163,26 @@ final class RandomClient {
                 .toList()
                 .forEach(CompletableFuture::join);
         List<CompletableFuture<String>> values = keys.stream()
-                .map(i -> grpc.getAsync(bytes("shared" + i)).thenApply(RandomClient::digest))
+                .map(i -> grpc.getAsync(bytes("shared" + i)).thenApply(DigestingRedis::digest))
                 .toList();
         assertThat(values.stream().map(CompletableFuture::join).toList()).isEqualTo(digests(keys));
+    }
+
+    /** A watch starts with the current entries, and starts over if the server needs their memory. */
+    private void watchOwnKeys(KvClient grpc) throws IOException, InterruptedException {
+        Map<String, String> entries = new HashMap<>();
+        try (Watch watch = grpc.watch(WatchQuery.prefix(bytes(prefix)))) {
+            for (boolean isReady = false; !isReady; ) {
+                WatchNews news = watch.next();
+                if (news.isReset()) {
+                    entries.clear();
+                }
+                news.events().forEach(event -> entries.put(new String(event.key(), US_ASCII), digest(event.value())));
+                isReady = news.isReady();
+            }
+        }
+        assertThat(entries).hasSameSizeAs(model);
+        model.forEach((key, value) -> assertThat(entries).containsEntry(key, digest(value)));
     }
 
     private void scan(KvClient grpc) throws IOException {
@@ -182,64 +195,5 @@ final class RandomClient {
             }
         }
         assertThat(entries).isEqualTo(11);
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(US_ASCII);
-    }
-
-    private static String digest(byte @Nullable [] value) {
-        return value == null ? "absent" : value.length + " bytes with hash " + Arrays.hashCode(value);
-    }
-
-    /** A Redis client that reduces each value to its digest. */
-    private record Redis(InputStream in, OutputStream out) {
-        String ask(Object... words) throws IOException {
-            return pipeline(Stream.<Object[]>of(words)).getFirst();
-        }
-
-        List<String> pipeline(Stream<Object[]> commands) throws IOException {
-            List<Object[]> all = commands.toList();
-            for (Object[] words : all) {
-                out.write(bytes("*" + words.length + "\r\n"));
-                for (Object word : words) {
-                    byte[] raw = word instanceof byte[] value ? value : bytes(Objects.toString(word));
-                    out.write(bytes("$" + raw.length + "\r\n"));
-                    out.write(raw);
-                    out.write(bytes("\r\n"));
-                }
-            }
-            out.flush();
-            return replies(all.size());
-        }
-
-        private List<String> replies(int count) throws IOException {
-            List<String> replies = new ArrayList<>();
-            while (replies.size() < count) {
-                String line = line();
-                if (line.startsWith("*")) {
-                    replies.add(replies(Integer.parseInt(line.substring(1))).toString());
-                } else if (line.equals("$-1")) {
-                    replies.add(digest(null));
-                } else if (line.startsWith("$")) {
-                    replies.add(digest(in.readNBytes(Integer.parseInt(line.substring(1)))));
-                    in.skipNBytes(2);
-                } else {
-                    replies.add(line);
-                }
-            }
-            return replies;
-        }
-
-        private String line() throws IOException {
-            StringBuilder line = new StringBuilder();
-            for (int next = in.read(); next != '\n'; next = in.read()) {
-                if (next < 0) {
-                    throw new EOFException("the server has closed the connection");
-                }
-                line.append((char) next);
-            }
-            return line.toString().strip();
-        }
     }
 }

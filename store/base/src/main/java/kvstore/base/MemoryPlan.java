@@ -58,6 +58,7 @@ public record MemoryPlan(long heapBytes, long directBytes) {
                 new Share("input pool", inputBytes(workBytes())),
                 new Share("reserve", reserveBytes(workBytes())),
                 new Share("connections", connectionBytes()),
+                new Share("gets of large values", lookupBytes()),
                 new Share("watch history", watchHistoryBytes()),
                 new Share("compaction threads", mergeBytes()));
         return Stream.concat(common, Stream.of(own)).toList();
@@ -125,14 +126,24 @@ public record MemoryPlan(long heapBytes, long directBytes) {
         return heapBytes / 32;
     }
 
+    /** Returns the memory for the large blocks and values that gets are reading, before any request can be charged. */
+    public long lookupBytes() {
+        return heapBytes / 32;
+    }
+
+    /** Returns the size of the largest block that a merging cursor keeps while it reads from its other runs. */
+    public long maxIdleBlockBytes() {
+        return Math.max(MIB, heapBytes / 128);
+    }
+
     /** Returns the memory for the buffers of open scans, and for the old data that they and snapshots retain. */
     public long serverReaderBytes() {
-        return heapBytes / 8;
+        return Math.max(heapBytes / 8, Math.min(workBytes(), 24 * MIB)); // large values enlarge small memtables
     }
 
     /** As {@link #serverReaderBytes}; a node's memtables are smaller. */
     public long nodeReaderBytes() {
-        return heapBytes / 12;
+        return Math.max(heapBytes / 16, Math.min(heapBytes / 8, 16 * MIB));
     }
 
     /** Returns the default size of one memtable. */

@@ -2,14 +2,10 @@ package kvstore.table;
 
 import java.io.IOException;
 import kvstore.Compression;
-import kvstore.sorted.EntryCursor;
-import kvstore.sorted.ReadCounts;
 import org.jspecify.annotations.Nullable;
 
 /** A forward cursor over a key range of one table. Reads the table block by block. */
-final class AscendingCursor extends EntryCursor {
-    private final BlockReads reads;
-    private final BlockIterator iterator = new BlockIterator();
+final class AscendingCursor extends BlockCursor {
     private boolean inBlock;
 
     /** The end of the range, if the current block may reach it, so that each key must be compared with it. */
@@ -19,7 +15,7 @@ final class AscendingCursor extends EntryCursor {
     private boolean closed;
 
     AscendingCursor(BlockRange range) {
-        this.reads = new BlockReads(range);
+        super(range);
     }
 
     @Override
@@ -37,16 +33,11 @@ final class AscendingCursor extends EntryCursor {
     }
 
     @Override
-    public ReadCounts tally() {
-        return reads.tally();
-    }
-
-    @Override
     public void close() {
         closed = true;
         ended = true;
         inBlock = false;
-        reads.clear();
+        super.close();
     }
 
     private boolean nextBlock() throws IOException {
@@ -57,10 +48,9 @@ final class AscendingCursor extends EntryCursor {
             throw reads.malformed();
         }
         inBlock = false;
-        while (!ended && reads.next()) {
+        while (!ended && loadNextBlock()) {
             inBlock = true;
             to = reads.to();
-            iterator.begin(reads.bytes(), reads.start(), reads.end());
             byte[] from = reads.from();
             if (from == null ? iterator.next() : iterator.seek(from)) {
                 return show();
@@ -78,6 +68,7 @@ final class AscendingCursor extends EntryCursor {
         if (to != null && iterator.compareKey(to) >= 0) {
             ended = true;
             inBlock = false;
+            dropHugeBlock();
             return false;
         }
         showKey(iterator.key(), 0, iterator.keyLength());

@@ -35,6 +35,11 @@ final class BlockIterator {
         beginRestart(0);
     }
 
+    /** Replaces the array by one that has the block at the same offsets, or by an empty one while the iterator rests. */
+    void move(byte[] block) {
+        bytes = block;
+    }
+
     /** Positions the iterator before the entry at a restart point. */
     void beginRestart(int restart) {
         int restarts = restarts();

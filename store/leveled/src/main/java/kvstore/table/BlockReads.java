@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.Objects;
 import kvstore.Compression;
 import kvstore.CorruptionException;
+import kvstore.base.LargeBuffers;
+import kvstore.base.MemoryPlan;
 import kvstore.sorted.ReadCounts;
 import kvstore.sorted.ScanBuffers;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ final class BlockReads {
 
     /** A buffer that grew beyond this size for one large block is released when smaller blocks follow. */
     private static final int KEPT_BYTES = 1 << 20;
+
+    /** A larger block shares its array with no other, so it starts at offset 0 however it is read. */
+    private static final long MAX_IDLE_BYTES = MemoryPlan.OF_PROCESS.maxIdleBlockBytes();
 
     private static final byte[] NOTHING = new byte[0];
 
@@ -73,6 +78,9 @@ final class BlockReads {
     private byte[] bytes = NOTHING;
     private int start;
     private int end;
+
+    /** The size last reported to {@link LargeBuffers}. */
+    private long largeBytes;
 
     BlockReads(BlockRange range) {
         this.range = range;
@@ -116,6 +124,7 @@ final class BlockReads {
             next = range.step > 0 ? range.first : range.last;
         }
         load(blocks, next);
+        reportBuffers();
         current = next;
         next += range.step;
         return true;
@@ -143,16 +152,43 @@ final class BlockReads {
         return new ReadCounts(blocksRead, fromCache, bytesRead, bytesCached);
     }
 
+    /** Returns whether the current block is too large to keep while other runs are read. */
+    boolean isHuge() {
+        return end - start > MAX_IDLE_BYTES;
+    }
+
+    /** Reads a {@linkplain #isHuge huge} block again, after {@link #dropBuffers}. */
+    void reload() throws IOException {
+        TableBlocks blocks = Objects.requireNonNull(partition);
+        bytes = blocks.read(current);
+        count(1, blocks.index().storedBytes(current));
+        reportBuffers();
+    }
+
     /** Ends the scan, and releases the buffers. */
     void clear() {
         range.end();
         partition = null;
+        dropBuffers();
+    }
+
+    void dropBuffers() {
         byte[] used = piece;
         piece = NOTHING;
         unpacked = NOTHING;
         bytes = NOTHING;
         pieceEnd = pieceFirst;
         ScanBuffers.putBack(used);
+        reportBuffers();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // asks whether it is the same array
+    private void reportBuffers() {
+        long before = largeBytes;
+        largeBytes = (long) LargeBuffers.sizeOf(piece)
+                + LargeBuffers.sizeOf(unpacked)
+                + (bytes == piece || bytes == unpacked ? 0 : LargeBuffers.sizeOf(bytes));
+        LargeBuffers.retained(before, largeBytes);
     }
 
     private void load(TableBlocks blocks, int block) throws IOException {

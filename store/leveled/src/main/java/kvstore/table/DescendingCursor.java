@@ -2,17 +2,13 @@ package kvstore.table;
 
 import java.io.IOException;
 import java.util.Arrays;
-import kvstore.sorted.EntryCursor;
-import kvstore.sorted.ReadCounts;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A reverse cursor over a key range of one table. Prefix-compressed entries can only be decoded forward, so the cursor
  * buffers all entries of one restart interval and then returns them in reverse.
  */
-final class DescendingCursor extends EntryCursor {
-    private final BlockReads reads;
-    private final BlockIterator iterator = new BlockIterator();
+final class DescendingCursor extends BlockCursor {
 
     /** The start of the range, if the current block may have smaller keys. */
     private byte @Nullable [] from;
@@ -33,7 +29,7 @@ final class DescendingCursor extends EntryCursor {
     private boolean closed;
 
     DescendingCursor(BlockRange range) {
-        this.reads = new BlockReads(range);
+        super(range);
     }
 
     @Override
@@ -51,6 +47,7 @@ final class DescendingCursor extends EntryCursor {
         if (from != null && Arrays.compareUnsigned(keys, keyStart, keyEnds[entry], from, 0, from.length) < 0) {
             count = 0;
             restart = 0;
+            dropHugeBlock();
             return false;
         }
         showKey(keys, keyStart, keyEnds[entry] - keyStart);
@@ -63,26 +60,20 @@ final class DescendingCursor extends EntryCursor {
     }
 
     @Override
-    public ReadCounts tally() {
-        return reads.tally();
-    }
-
-    @Override
     public void close() {
         closed = true;
         count = 0;
         restart = 0;
-        reads.clear();
+        super.close();
     }
 
     /** Buffers the entries of the previous restart interval. Returns false if there is none. */
     private boolean moreEntries() throws IOException {
         while (restart == 0) {
-            if (!reads.next()) {
+            if (!loadNextBlock()) {
                 return false;
             }
             from = reads.from();
-            iterator.begin(reads.bytes(), reads.start(), reads.end());
             restart = lastRestart() + 1;
         }
         assemble(restart - 1);

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import kvstore.Compression;
 import kvstore.CorruptionException;
+import kvstore.base.LargeBuffers;
 import kvstore.base.PerThread;
 import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
@@ -45,15 +46,16 @@ final class StoredBlock {
      */
     byte[] read(TableFile file, long offset, int stored, Compression rather) throws IOException {
         if (rather == Compression.NONE) {
-            byte[] bytes = new byte[stored];
+            byte[] bytes = LargeBuffers.allocate(stored);
             file.readUnchecked(offset, bytes, 0, stored);
             check(file, offset, bytes, 0, stored);
             return isCompressed(bytes, stored) ? unpack(file, offset, bytes, 0, stored, NOTHING) : bytes;
         }
         byte[] packed = readPacked(file, offset, stored);
-        return isCompressed(packed, stored)
-                ? unpack(file, offset, packed, 0, stored, NOTHING)
-                : Arrays.copyOf(packed, stored);
+        if (isCompressed(packed, stored)) {
+            return unpack(file, offset, packed, 0, stored, NOTHING);
+        }
+        return stored > KEPT_BYTES ? packed : Arrays.copyOf(packed, stored); // a smaller one may be the scratch buffer
     }
 
     /**
@@ -73,7 +75,7 @@ final class StoredBlock {
     }
 
     private byte[] readPacked(TableFile file, long offset, int stored) throws IOException {
-        byte[] bytes = stored <= scratch.length ? scratch : new byte[stored];
+        byte[] bytes = stored <= scratch.length ? scratch : LargeBuffers.allocate(stored);
         file.readUnchecked(offset, bytes, 0, stored);
         check(file, offset, bytes, 0, stored);
         scratch = bytes.length <= KEPT_BYTES ? bytes : scratch;
@@ -138,7 +140,7 @@ final class StoredBlock {
         BlockCodec codec = codec(id, file.path(), trailer + TableFormat.TRAILER_COMPRESSION);
         int raw = LittleEndian.getInt(bytes, at + packed + TableFormat.TRAILER_RAW_BYTES);
         int needed = raw + TableFormat.TRAILER_BYTES;
-        byte[] content = target.length >= needed ? target : new byte[needed];
+        byte[] content = target.length >= needed ? target : LargeBuffers.allocate(needed);
         try {
             codec.decompress(bytes, at, packed, content, 0, raw);
         } catch (DataFormatException e) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import kvstore.Compression;
 import kvstore.CorruptionException;
+import kvstore.base.LargeBuffers;
 import kvstore.explain.Trace;
 import kvstore.sorted.Tombstone;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. Two threads that miss the same block may both read it; only one copy is cached.
  */
 final class TableBlocks {
+    /** A block that is stored in more bytes may be large once it is unpacked. */
+    private static final int MAX_ORDINARY_BYTES = 16 << 10;
+
     /**
      * Caching a block costs about as much as this many reads of it. With fewer misses per block, rereading is cheaper.
      */
@@ -92,15 +96,23 @@ final class TableBlocks {
         if (bytes != null) {
             return LookupSteps.searched(trace, 0, find(bytes, bytes.length - TableFormat.TRAILER_BYTES, block, key));
         }
-        long offset = index.offset(block);
         if (shared != null) {
-            bytes = shared.block(offset);
+            bytes = shared.block(index.offset(block));
             if (bytes != null) {
                 return find(bytes, shared.contentBytes(), block, key);
             }
             shared.dropBlock();
         }
+        return index.storedBytes(block) <= MAX_ORDINARY_BYTES
+                ? readAndFind(block, key, shared, trace)
+                : LargeBuffers.lookUp(() -> readAndFind(block, key, shared, trace));
+    }
+
+    private byte @Nullable [] readAndFind(int block, byte[] key, @Nullable SharedReads shared, @Nullable Trace trace)
+            throws IOException {
+        long offset = index.offset(block);
         int stored = index.storedBytes(block);
+        byte[] bytes;
         // A table that has been read this often is probably long-lived.
         if (cache.keeps(stored) && !kept.isClosed() && cache.admits(kept.haveMissed(MISSES_A_BLOCK))) {
             bytes = load(block);

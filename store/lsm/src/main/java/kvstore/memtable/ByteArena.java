@@ -1,6 +1,7 @@
 package kvstore.memtable;
 
 import java.util.Arrays;
+import kvstore.base.LargeBuffers;
 import kvstore.codec.Varint;
 
 /**
@@ -34,7 +35,7 @@ final class ByteArena extends Arena {
         int index = index(address);
         int length = Varint.get(chunk, index, chunk.length);
         int start = index + Varint.size(length);
-        return Arrays.copyOfRange(chunk, start, start + length);
+        return LargeBuffers.copyValue(chunk, start, length);
     }
 
     /** Prefetches the first two cache lines of a value by reading a byte from each. */

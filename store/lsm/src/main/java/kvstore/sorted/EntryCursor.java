@@ -23,6 +23,7 @@ public abstract class EntryCursor implements Closeable {
     private byte[] valueArray = Tombstone.MARK;
     private int valueOffset;
     private int valueLength;
+    private boolean isParkable;
 
     /** Advances to the next entry. Returns {@code false} at the end and on all later calls. */
     public abstract boolean next() throws IOException;
@@ -67,6 +68,30 @@ public abstract class EntryCursor implements Closeable {
 
     public final int valueLength() {
         return shown.valueLength;
+    }
+
+    /** Returns whether the {@link #origin} holds a block so large that it should be {@linkplain #park parked} while idle. */
+    final boolean isParkable() {
+        return shown.isParkable;
+    }
+
+    protected final void setParkable(boolean parkable) {
+        isParkable = parkable;
+    }
+
+    /** Drops the current block. Only the key may be used until {@link #unpark}. */
+    protected void park() {
+        throw new IllegalStateException("this cursor is never parkable");
+    }
+
+    /** Reads the current block again. May be retried after a failure. */
+    protected void unpark() throws IOException {
+        throw new IllegalStateException("this cursor is never parkable");
+    }
+
+    /** Replaces the array of the current value by one in which it has the same offset. */
+    protected final void moveValue(byte[] array) {
+        valueArray = tombstone ? Tombstone.MARK : array;
     }
 
     /** Sets the key of the current entry. */

@@ -3,6 +3,7 @@ package kvstore.sorted;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A k-way merge of entry cursors that returns each key once, in key order. If several sources contain a key, the entry
@@ -64,7 +65,7 @@ public final class MergingCursor extends EntryCursor {
         }
         if (primed < sources.length) {
             begin();
-        } else {
+        } else if (losers[0].parked == null) { // a parked winner has not been shown, because reading it failed
             moveOn(losers[0]);
         }
         while (losers[0].hidden) {
@@ -73,6 +74,7 @@ public final class MergingCursor extends EntryCursor {
         if (losers[0].ended) {
             return false;
         }
+        losers[0].unpark();
         show(losers[0].cursor);
         return true;
     }
@@ -117,6 +119,7 @@ public final class MergingCursor extends EntryCursor {
     private void begin() throws IOException {
         for (; primed < sources.length; primed++) {
             sources[primed].moveOn();
+            sources[primed].park();
         }
         for (Source source : sources) {
             play(source);
@@ -127,6 +130,9 @@ public final class MergingCursor extends EntryCursor {
         if (!winner.ended) {
             winner.moveOn();
             play(winner);
+            if (winner.cursor.isParkable() && !winner.equals(losers[0])) {
+                winner.park();
+            }
         }
     }
 
@@ -184,12 +190,31 @@ public final class MergingCursor extends EntryCursor {
         boolean hidden;
         boolean ended;
 
+        /** The cursor that has dropped this source's block. With huge values, one block for each source would not fit. */
+        @Nullable
+        EntryCursor parked;
+
         Source(EntryCursor cursor, int age) {
             this.cursor = cursor;
             this.age = age;
         }
 
+        void park() {
+            if (!ended && cursor.isParkable()) {
+                parked = cursor.origin();
+                parked.park();
+            }
+        }
+
+        void unpark() throws IOException {
+            if (parked != null) {
+                parked.unpark();
+                parked = null;
+            }
+        }
+
         void moveOn() throws IOException {
+            unpark();
             boolean more = cursor.next();
             hidden = false;
             if (more) {

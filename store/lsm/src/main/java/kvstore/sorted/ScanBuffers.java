@@ -2,6 +2,7 @@ package kvstore.sorted;
 
 import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import kvstore.base.LargeBuffers;
 
 /**
  * A pool of read buffers for table cursors. Allocating and zeroing a buffer took longer than a seek; with 1 KB values,
@@ -32,7 +33,7 @@ public final class ScanBuffers {
                 return kept;
             }
         }
-        return new byte[Math.max(bytes, LEAST_BYTES)];
+        return LargeBuffers.allocate(Math.max(bytes, LEAST_BYTES));
     }
 
     /** Returns the pool, or a new one if it was collected. If two threads create one, only some reuse is lost. */

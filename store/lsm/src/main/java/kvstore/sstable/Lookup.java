@@ -2,6 +2,7 @@ package kvstore.sstable;
 
 import java.io.IOException;
 import java.util.Arrays;
+import kvstore.base.LargeBuffers;
 import kvstore.base.PerThread;
 import kvstore.codec.Crc32c;
 import kvstore.sorted.ReadCounts;
@@ -95,7 +96,7 @@ final class Lookup {
         if (entry.valueLength() <= length - valueOffset) {
             return Arrays.copyOfRange(bytes, valueOffset, valueOffset + entry.valueLength());
         }
-        return longValue(file, bytesEnd, length);
+        return LargeBuffers.lookUp(() -> longValue(file, bytesEnd, length));
     }
 
     /**
@@ -103,7 +104,7 @@ final class Lookup {
      * last, partially used chunk goes through the buffer.
      */
     private byte[] longValue(ChecksummedFile file, long bytesEnd, int length) throws IOException {
-        byte[] value = new byte[entry.valueLength()];
+        byte[] value = LargeBuffers.allocate(entry.valueLength());
         int done = length - entry.valueOffset();
         System.arraycopy(bytes, entry.valueOffset(), value, 0, done);
         long at = bytesEnd;

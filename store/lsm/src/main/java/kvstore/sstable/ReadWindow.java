@@ -1,6 +1,7 @@
 package kvstore.sstable;
 
 import java.io.IOException;
+import kvstore.base.LargeBuffers;
 import kvstore.codec.Crc32c;
 import kvstore.sorted.ReadCounts;
 import kvstore.sorted.ScanBuffers;
@@ -97,6 +98,7 @@ final class ReadWindow {
         bytes = NOTHING;
         length = 0;
         ScanBuffers.putBack(used);
+        LargeBuffers.retained(LargeBuffers.sizeOf(used), 0);
     }
 
     /** Resizes the buffer if necessary, and moves the bytes that are still needed. */
@@ -110,6 +112,7 @@ final class ReadWindow {
         System.arraycopy(bytes, from, target, to, count);
         if (target != bytes) {
             ScanBuffers.putBack(bytes);
+            LargeBuffers.retained(LargeBuffers.sizeOf(bytes), LargeBuffers.sizeOf(target));
         }
         bytes = target;
     }

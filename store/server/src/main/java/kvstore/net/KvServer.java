@@ -25,6 +25,7 @@ import kvstore.net.memory.Leases;
 import kvstore.net.memory.MemoryBudget;
 import kvstore.net.server.MemoryInterceptor;
 import kvstore.net.server.OpenSnapshots;
+import kvstore.net.server.PeerCalls;
 import kvstore.net.server.ReaderBudget;
 import kvstore.net.server.StoreEndpoint;
 import kvstore.net.server.UnaryCalls;
@@ -84,7 +85,7 @@ public final class KvServer implements Closeable {
                 .addServices(Stream.concat(others.stream(), wellKnown.all().stream())
                         .map(other -> ServerInterceptors.intercept(
                                 other, authentication.guard().observers()))
-                        .map(other -> ServerInterceptors.intercept(other, authentication))
+                        .map(other -> ServerInterceptors.intercept(other, new PeerCalls(), authentication))
                         .toList())
                 .build();
         try {

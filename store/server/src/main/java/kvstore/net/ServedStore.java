@@ -27,6 +27,7 @@ import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SnapshotGets;
 import kvstore.net.link.SoftwareVersion;
 import kvstore.net.link.Workers;
+import kvstore.net.store.DiskReserve;
 import kvstore.net.store.GroupedWrites;
 import kvstore.net.store.LatencyAverage;
 import kvstore.net.store.ServedChanges;
@@ -70,6 +71,7 @@ public final class ServedStore implements StoreService, Closeable {
     private final ExecutorService writer = Executors.newSingleThreadExecutor(Workers.named("kv-write"));
     private final StoreId.Source identity;
     private final ShardGuard shard;
+    private final DiskReserve disk;
     private final ServedChanges changes;
     private final GroupedWrites writes;
     private final ServedTransactions transactions;
@@ -84,15 +86,21 @@ public final class ServedStore implements StoreService, Closeable {
 
     /** @param engine the name of the store's engine, for clients */
     public ServedStore(KeyValueStore store, String engine) {
-        this(store, engine, false);
+        this(store, engine, DiskReserve.NONE);
+    }
+
+    /** Serves a store, but refuses puts while its disk is nearly full. */
+    public ServedStore(KeyValueStore store, String engine, DiskReserve disk) {
+        this(store, engine, disk, false);
     }
 
     /** Serves the store of a standby, which replication changes directly. */
     public static ServedStore ofReplica(KeyValueStore store, String engine) {
-        return new ServedStore(store, engine, true);
+        return new ServedStore(store, engine, DiskReserve.NONE, true);
     }
 
-    private ServedStore(KeyValueStore store, String engine, boolean isReplica) {
+    private ServedStore(KeyValueStore store, String engine, DiskReserve disk, boolean isReplica) {
+        this.disk = disk;
         this.store = store;
         StoreId own = new StoreId(UUID.randomUUID().getMostSignificantBits(), 0);
         this.identity = store instanceof StoreId.Source source ? source : () -> own;
@@ -188,7 +196,10 @@ public final class ServedStore implements StoreService, Closeable {
     }
 
     private void addWrite(Request request, Consumer<Reply> answer) {
-        if (!ReadConditions.isCommit(request.getWrite())) {
+        Failure noSpace = disk.refusalOf(request.getWrite());
+        if (noSpace != null) {
+            answer.accept(Failures.reply(request.getId(), noSpace));
+        } else if (!ReadConditions.isCommit(request.getWrite())) {
             writes.add(request, answer);
         } else if (readSpeed.isQuick() && ServedTransactions.hasOnlyGets(request.getWrite(), READS_AT_ONCE)) {
             addCommit(request, answer);

@@ -234,6 +234,23 @@ class GrpcBudgetTest {
         }
     }
 
+    @Test
+    void compressedRequestIsRefusedBeforeItIsInflated() {
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .proxyDetector(target -> null)
+                .build();
+        try {
+            var stub = StoreGrpc.newBlockingStub(channel);
+
+            assertThatThrownBy(() -> stub.withCompression("gzip").ask(put(LARGE.length)))
+                    .hasMessageContainingAll("UNIMPLEMENTED", "gzip");
+            assertThat(stub.ask(put(1)).hasWritten()).isTrue();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
     private static Request put(int valueBytes) {
         Change.Builder put = Change.newBuilder()
                 .setKey(ByteString.copyFrom(KEY))

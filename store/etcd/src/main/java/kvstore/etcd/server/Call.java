@@ -189,6 +189,11 @@ final class Call<R extends Message> implements Responder<R> {
         return transport.isReady();
     }
 
+    /** Sets the unsent bytes below which the call {@linkplain #isReady is ready}. */
+    void setReadyThreshold(int bytes) {
+        transport.setOnReadyThreshold(bytes);
+    }
+
     @Override
     public void requestNext() {
         transport.request(1);

@@ -7,6 +7,7 @@ import io.grpc.netty.shaded.io.netty.util.AttributeKey;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import kvstore.base.MemoryPlan;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.RequestValidator;
 import kvstore.etcd.v3.AuthenticateRequest;
@@ -44,15 +45,24 @@ final class CallLimits {
     /** The advance for the response of a write. It is too large for the reserve of small requests. */
     private static final int WRITE_RESPONSE_BYTES = 256 << 10;
 
+    /** What a stream may buffer without a charge, so that many small responses share a flush. */
+    private static final int BATCHED_UNSENT_BYTES = 32 << 10;
+
+    /** The same for all further streams. It is part of {@link CallQuota#CALL_BYTES}. */
+    private static final int MIN_UNSENT_BYTES = 1 << 10;
+
     private static final AttributeKey<Set<Write>> WAITING = AttributeKey.valueOf("kvstore.etcd.waiting-writes");
 
     private final Leases leases;
     private final CallQuota longLived;
+    private final Allowance unsent;
     private final LimitLog log;
 
-    CallLimits(Leases leases, Allowance longLivedMemory, LimitLog log) {
+    CallLimits(Leases leases, Allowance connections, LimitLog log) {
         this.leases = leases;
-        this.longLived = new CallQuota(longLivedMemory);
+        // A quarter is left for watches, so that one client's streams cannot lock out those of the others.
+        this.longLived = new CallQuota(connections.part(connections.limit() - connections.limit() / 4));
+        this.unsent = new Allowance(MemoryPlan.unsentBytes(leases.budget().limit()));
         this.log = log;
     }
 
@@ -67,7 +77,18 @@ final class CallLimits {
             return;
         }
         acquireQuota(call);
+        limitUnsent(call);
         StreamMonitor.exemptFromLimit(call.connection(), longLived.callsOf(call.connection()));
+    }
+
+    /** A stream releases its responses' memory once it is ready, so only a limited number may be ready with more unsent. */
+    private void limitUnsent(Call<?> call) {
+        if (unsent.tryTake(BATCHED_UNSENT_BYTES)) {
+            call.setReadyThreshold(BATCHED_UNSENT_BYTES);
+            Callbacks.whenDone(call.ended(), (none, failure) -> unsent.add(-BATCHED_UNSENT_BYTES));
+        } else {
+            call.setReadyThreshold(MIN_UNSENT_BYTES);
+        }
     }
 
     private void acquireQuota(Call<?> call) {

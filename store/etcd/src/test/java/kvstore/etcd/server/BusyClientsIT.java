@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import kvstore.etcd.testing.EtcdClient;
@@ -25,6 +28,8 @@ import kvstore.etcd.v3.ClusterGrpc;
 import kvstore.etcd.v3.KVGrpc;
 import kvstore.etcd.v3.MemberListRequest;
 import kvstore.etcd.v3.WatchGrpc;
+import kvstore.etcd.v3.WatchRequest;
+import kvstore.etcd.v3.WatchResponse;
 import kvstore.net.Address;
 import kvstore.net.link.Channels;
 import kvstore.net.link.Encryption;
@@ -77,7 +82,7 @@ class BusyClientsIT {
                 node.supervision(),
                 0,
                 Encryption.NONE,
-                new Allowance((megabytes << 20) / 4),
+                new Allowance((megabytes << 20) / 3),
                 new MemoryBudget((megabytes << 20) / 4),
                 new LimitLog(warnings::add));
         busy = EtcdClient.to(server.url());
@@ -211,6 +216,42 @@ class BusyClientsIT {
         }
 
         awaitWarning("watches are delayed");
+    }
+
+    @Test
+    void unsentEventsOfManyFrozenStreamsCountTowardTheMemory() throws Exception {
+        serveWithHeap(16);
+        int streams = 1_000;
+        Address address = EtcdClient.addressOf(server.url());
+        ManagedChannel frozen = NettyChannelBuilder.forAddress(address.host(), address.port())
+                .usePlaintext()
+                .proxyDetector(target -> null)
+                .flowControlWindow(1 << 10)
+                .build();
+        try {
+            CountDownLatch created = new CountDownLatch(streams);
+            for (int i = 0; i < streams; i++) {
+                var call = frozen.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+                ClientCall.Listener<WatchResponse> listener = new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(WatchResponse response) {
+                        created.countDown();
+                    }
+                };
+                call.start(listener, new Metadata());
+                call.sendMessage(WatchRequest.newBuilder()
+                        .setCreateRequest(watch("frozen"))
+                        .build());
+                call.request(1); // and never again
+            }
+            created.await();
+
+            other.call(put("frozen", "v".repeat(6_000)));
+
+            awaitWarning("watches are delayed");
+        } finally {
+            frozen.shutdownNow();
+        }
     }
 
     @Test

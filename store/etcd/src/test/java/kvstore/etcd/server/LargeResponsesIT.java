@@ -99,8 +99,10 @@ class LargeResponsesIT {
     LargeResponsesIT() throws Exception {
         EtcdCluster.Running node = cluster.leader();
         LimitLog log = new LimitLog(warnings::add);
-        MemoryBudget budget =
-                new MemoryBudget(HEAP_BYTES / 4, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), log);
+        MemoryBudget budget = new MemoryBudget(
+                HEAP_BYTES / 4,
+                CompletableFuture.delayedExecutor(1000 / MemoryBudget.TICKS_PER_SECOND, TimeUnit.MILLISECONDS),
+                log);
         server = new EtcdServer(
                 node.node(), node.supervision(), 0, Encryption.NONE, new Allowance(HEAP_BYTES / 4), budget, log);
         client = EtcdClient.to(server.url());

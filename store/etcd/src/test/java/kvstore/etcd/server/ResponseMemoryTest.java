@@ -57,7 +57,7 @@ class ResponseMemoryTest {
     }
 
     private void elapse(int seconds) {
-        for (int i = 0; i < seconds && !ticks.isEmpty(); i++) {
+        for (int i = 0; i < seconds * MemoryBudget.TICKS_PER_SECOND && !ticks.isEmpty(); i++) {
             ticks.remove().run();
         }
     }

@@ -7,10 +7,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import kvstore.net.link.Callbacks;
 import kvstore.net.listen.Listeners;
 import kvstore.net.memory.Lease;
+import kvstore.net.resp.CommandReader;
 
 /**
  * Charges the commands and the unread replies of one Redis connection to the memory budget, and decides when reading
- * from the client is suspended.
+ * from the client is suspended. A large word is admitted by its declared length, so waiting connections hold only their
+ * last read, which {@link ReadSizes} keeps small.
  *
  * <p>Suspending would deadlock a client that sends a whole pipeline before it reads the first reply. So the allowance
  * for its commands doubles for each second in which it reads nothing, until the pipeline fits or {@link ClientMemory}
@@ -34,7 +36,9 @@ final class ClientBuffers implements ClientMemory.Holder {
     /** The input last reported to {@link #overdrafts}. Other threads reset it when they disconnect this client. */
     private final AtomicLong overdrawnBytes = new AtomicLong();
 
+    /** The input, including the declared rest of a large word. */
     private long inputBytes;
+
     private long unsentBytes;
 
     /** The number of slices that the socket has accepted. */
@@ -66,18 +70,27 @@ final class ClientBuffers implements ClientMemory.Holder {
     /**
      * Charges the input, and returns whether more may be read.
      *
+     * @param partial holds the command that is arriving
+     * @param completeBytes the size of the commands that have arrived
      * @param hasCommands whether complete commands are queued or running
      */
-    boolean mayReceive(long bytes, boolean hasCommands) {
-        inputBytes = bytes;
-        input.hold(bytes);
+    boolean mayReceive(CommandReader partial, long completeBytes, boolean hasCommands) {
+        long bytes = completeBytes + partial.heldBytes();
+        int declared = partial.unadmittedBytes() < Lease.GRANULE_BYTES ? 0 : partial.unadmittedBytes();
+        boolean mayBeGranted = declared > 0 && !hasCommands && bytes + declared == inputBytes;
+        if (!mayBeGranted) {
+            input.hold(bytes);
+        }
+        inputBytes = bytes + declared;
         allowanceBytes = hasCommands ? allowanceBytes : 0;
-        long overdrawn = allowanceBytes == 0 ? 0 : bytes;
+        boolean mayRead = partial.isInAdmittedWord() || admit(bytes, declared, hasCommands);
+        if (mayRead && declared > 0) {
+            partial.admitWord();
+        }
+        long overdrawn = allowanceBytes == 0 ? 0 : completeBytes + partial.heldBytes();
         if (overdrawn != overdrawnBytes.get()) {
             overdrafts.changed(this, overdrawnBytes.getAndSet(overdrawn), overdrawn);
         }
-        boolean mayRead = bytes < allowanceBytes
-                || (hasCommands ? input.mayReceive(null) && bytes <= shareBytes : input.mayReceive(regulateLater));
         input.awaitClient(hasCommands ? !channel.isWritable() : mayRead);
         if (!mayRead && hasCommands && !isStallCheckScheduled) {
             isStallCheckScheduled = true;
@@ -85,6 +98,19 @@ final class ClientBuffers implements ClientMemory.Holder {
             Callbacks.later(channel.eventLoop(), TimeUnit.SECONDS.toNanos(1), () -> resumeIfStalled(sent));
         }
         return mayRead;
+    }
+
+    /** @param declared the rest of a large word, which is charged before it is read */
+    private boolean admit(long bytes, int declared, boolean hasCommands) {
+        if (bytes + declared < allowanceBytes) {
+            input.hold(bytes + declared);
+            return true;
+        }
+        Runnable onTurn = hasCommands ? null : regulateLater;
+        if (declared == 0) {
+            return input.mayReceive(onTurn) && (!hasCommands || bytes <= shareBytes);
+        }
+        return (!hasCommands || bytes <= shareBytes) && input.tryReceiveDeclared(bytes, declared, onTurn);
     }
 
     /** Raises the allowance if the client has read nothing since the check was scheduled. */

@@ -107,7 +107,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void regulateInput() {
         if (!ended && channel.isActive()) {
             boolean hasCommands = !waiting.isEmpty() || !actions.isEmpty();
-            boolean mayRead = buffers.mayReceive(decoder.heldBytes() + receivedBytes, hasCommands);
+            boolean mayRead = buffers.mayReceive(decoder.reader(), receivedBytes, hasCommands);
             channel.config().setAutoRead(mayRead && !draining);
         }
     }

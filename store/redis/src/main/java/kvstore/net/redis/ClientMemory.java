@@ -3,7 +3,7 @@ package kvstore.net.redis;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import kvstore.net.memory.Allowance;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,12 +22,11 @@ final class ClientMemory {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientMemory.class);
 
-    private final long maxBytes;
-    private final AtomicLong totalBytes = new AtomicLong();
+    private final Allowance memory;
     private final Set<Holder> holders = ConcurrentHashMap.newKeySet();
 
-    ClientMemory(long maxBytes) {
-        this.maxBytes = maxBytes;
+    ClientMemory(Allowance memory) {
+        this.memory = memory;
     }
 
     /**
@@ -41,7 +40,7 @@ final class ClientMemory {
         } else {
             holders.add(holder);
         }
-        if (totalBytes.addAndGet(now - before) > maxBytes && now > before) {
+        if (!memory.add(now - before) && now > before) {
             holders.stream().max(Comparator.comparingLong(Holder::heldBytes)).ifPresent(this::disconnect);
         }
     }
@@ -49,7 +48,7 @@ final class ClientMemory {
     private void disconnect(Holder holder) {
         LOG.warn(
                 "Redis clients take more than {} bytes of memory; the client using the most was disconnected: bytes={}",
-                maxBytes,
+                memory.limit(),
                 holder.heldBytes());
         holder.disconnect();
     }

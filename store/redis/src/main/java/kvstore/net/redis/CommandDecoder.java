@@ -42,9 +42,9 @@ final class CommandDecoder extends ByteToMessageDecoder implements CommandReader
         return bytes;
     }
 
-    /** Returns the memory used by the partially received command. */
-    long heldBytes() {
-        return reader.heldBytes();
+    /** Returns the parser, which holds the partially received command. */
+    CommandReader reader() {
+        return reader;
     }
 
     /** Sets a task that runs after each read from the socket, even if no command is complete. */

@@ -35,6 +35,7 @@ import kvstore.net.link.TlsAcceptor;
 import kvstore.net.link.Workers;
 import kvstore.net.listen.ClientLimit;
 import kvstore.net.listen.Listeners;
+import kvstore.net.memory.Allowance;
 import kvstore.net.memory.Leases;
 import kvstore.net.memory.MemoryBudget;
 import org.slf4j.Logger;
@@ -134,7 +135,7 @@ public final class RedisServer implements Closeable {
                 new Interpreter(commands(info, isSingleServer)),
                 info,
                 new Leases(budget),
-                new ClientMemory(budget.limit() / 2),
+                new ClientMemory(Allowance.OF_CONNECTIONS.part(budget.limit() / 2)),
                 new ContendedKeys(isSingleServer),
                 new FlushGate(),
                 new ScanReadAhead(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run)),
@@ -203,6 +204,10 @@ public final class RedisServer implements Closeable {
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(shareBytes / 4, shareBytes));
         connections.add(channel);
         CommandDecoder decoder = new CommandDecoder(Limits.MAX_VALUE_BYTES, shared.maxCommandBytes());
+        MemoryBudget budget = shared.leases().budget();
+        channel.config()
+                .setRecvByteBufAllocator(new ReadSizes(
+                        () -> budget.isInputScarce() && !decoder.reader().isInAdmittedWord()));
         // TCP does not tell a client that has gone from one that has only half-closed, so both end the retries.
         AuthState access = new AuthState(
                 service instanceof RetryingService retrying

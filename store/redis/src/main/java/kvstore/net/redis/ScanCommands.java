@@ -15,7 +15,7 @@ import kvstore.Snapshot;
 import kvstore.net.Claim;
 import kvstore.net.StoreService;
 import kvstore.net.link.Callbacks;
-import kvstore.net.memory.Lease;
+import kvstore.net.memory.CursorMemory;
 import kvstore.net.redis.Command.Keys;
 import org.jspecify.annotations.Nullable;
 
@@ -63,21 +63,22 @@ final class ScanCommands {
         Answer at(Snapshot snapshot, KeyMemory memory) throws IOException;
     }
 
-    /** The memory for the keys of one reply. */
+    /** The memory for the keys of one reply, and for the cursor that reads them. */
     private static final class KeyMemory {
-        private final Lease lease;
+        private final CursorMemory cursor;
         private final long maxBytes;
         private long bytes;
 
         KeyMemory(RedisServer.Shared shared) {
-            this.lease = shared.leases().forWork();
+            this.cursor =
+                    new CursorMemory(shared.leases().forWork(), shared.leases().budget());
             this.maxBytes = shared.maxReplyBytes();
         }
 
         /** Charges a key, and returns whether it fits. */
         boolean add(ByteString key) {
             bytes += key.size() + KEY_OVERHEAD_BYTES;
-            return bytes <= maxBytes && lease.tryHold(bytes);
+            return bytes <= maxBytes && cursor.tryHoldResult(bytes);
         }
     }
 
@@ -89,7 +90,7 @@ final class ScanCommands {
     private CompletableFuture<Answer> start(RedisServer.Shared shared, Look look) {
         KeyMemory memory = new KeyMemory(shared);
         CompletableFuture<Answer> answer = new CompletableFuture<>();
-        Callbacks.whenDone(answer, (done, failure) -> memory.lease.close());
+        Callbacks.whenDone(answer, (done, failure) -> memory.cursor.close());
         attempt(shared.service(), look, memory, answer);
         return answer;
     }
@@ -105,14 +106,18 @@ final class ScanCommands {
             } else {
                 long bytes = memory.bytes + memory.bytes / 8; // keys may be added meanwhile
                 memory.bytes = 0;
-                memory.lease.await(bytes, () -> workers.execute(() -> attempt(service, look, memory, answer)));
+                memory.cursor.cursorClosed();
+                bytes += memory.cursor.retryBytes();
+                memory.cursor.lease().await(bytes, () -> workers.execute(() -> attempt(service, look, memory, answer)));
             }
         });
     }
 
     private static Optional<Answer> look(Snapshot snapshot, Look look, KeyMemory memory) {
         try (snapshot) {
-            return Optional.ofNullable(look.at(snapshot, memory));
+            return memory.cursor.read(true, () -> Optional.ofNullable(look.at(snapshot, memory)));
+        } catch (CursorMemory.Shortage _) {
+            return Optional.empty();
         } catch (IOException e) {
             throw new CompletionException(e);
         }
@@ -165,7 +170,10 @@ final class ScanCommands {
         }
         RedisServer.Shared shared = session.access().shared();
         Scan scan = new Scan(pattern, count, shared.claim(), shared.readAhead());
-        return new Action.Slow(() -> page(shared, scan, position));
+        return new Action.Slow(() -> page(shared, scan, position).thenApply(answer -> {
+            positions.passed(position);
+            return answer;
+        }));
     }
 
     /** The arguments of a {@code SCAN}, its user, and the keys that its server has read ahead. */
@@ -283,7 +291,7 @@ final class ScanCommands {
                 }
                 keys.add(ByteString.copyFrom(key));
             }
-        } catch (IOException _) {
+        } catch (IOException | CursorMemory.Shortage _) {
             return new ScanReadAhead.Keys(keys, false, 0, generation);
         }
         return new ScanReadAhead.Keys(keys, isLast, 0, generation);

@@ -20,7 +20,8 @@ import java.util.List;
  * <p><b>Partial input.</b> The network may split the input anywhere. A line is consumed only when complete; a word is
  * consumed as it arrives.
  *
- * <p><b>Memory.</b> Declared lengths are not trusted. The buffer for a word grows with the bytes actually received.
+ * <p><b>Memory.</b> Declared lengths are not trusted. The buffer for a word grows with the bytes actually received,
+ * until the caller has {@linkplain #admitWord admitted} the whole word.
  */
 public final class CommandReader {
     /** The memory overhead of a word, beyond its bytes. */
@@ -82,6 +83,7 @@ public final class CommandReader {
 
     private int wordLength = NO_LENGTH;
     private int wordArrived;
+    private boolean isAdmitted;
 
     /**
      * @param maxCommandBytes the limit on the total size of a command's words, including {@link #WORD_OVERHEAD_BYTES}
@@ -95,7 +97,21 @@ public final class CommandReader {
 
     /** Returns the memory used by the partially received command. */
     public long heldBytes() {
-        return commandBytes - Math.max(0, wordLength) + word.length;
+        return commandBytes - unadmittedBytes();
+    }
+
+    /** Returns how much more memory the arriving word has declared than {@link #heldBytes} includes. */
+    public int unadmittedBytes() {
+        return isAdmitted ? 0 : Math.max(0, wordLength) - word.length;
+    }
+
+    /** Lets the arriving word take its declared length, which {@link #heldBytes} then includes. */
+    public void admitWord() {
+        isAdmitted = true;
+    }
+
+    public boolean isInAdmittedWord() {
+        return isAdmitted;
     }
 
     /**
@@ -112,6 +128,7 @@ public final class CommandReader {
             wordLength = NO_LENGTH;
             word = NO_WORD;
             commandBytes = 0;
+            isAdmitted = false;
             throw e;
         }
     }
@@ -217,7 +234,8 @@ public final class CommandReader {
     /** Grows the word's array to hold at least this many bytes. */
     private void makeRoom(int bytes) {
         if (bytes > word.length) {
-            word = Arrays.copyOf(word, (int) Math.min(wordLength, Math.max(2L * word.length, bytes)));
+            long wanted = isAdmitted ? wordLength : Math.max(2L * word.length, bytes);
+            word = Arrays.copyOf(word, (int) Math.min(wordLength, wanted));
         }
     }
 
@@ -227,6 +245,7 @@ public final class CommandReader {
         word = NO_WORD;
         wordLength = NO_LENGTH;
         wordArrived = 0;
+        isAdmitted = false;
         if (--missingWords == 0) {
             commandBytes = 0;
             receiver.commandEnds();

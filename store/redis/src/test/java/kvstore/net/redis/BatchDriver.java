@@ -32,6 +32,7 @@ import kvstore.net.ServedStore;
 import kvstore.net.SteppedTime;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
+import kvstore.net.memory.Allowance;
 import kvstore.net.memory.Leases;
 import kvstore.net.memory.MemoryBudget;
 import kvstore.net.redis.Action.OnEntries;
@@ -92,7 +93,7 @@ final class BatchDriver implements StoreService, Closeable {
                 new Interpreter(table),
                 new ServerInfo(new KeyCount(this, Runnable::run)),
                 new Leases(MemoryBudget.OF_PROCESS),
-                new ClientMemory(Long.MAX_VALUE),
+                new ClientMemory(new Allowance(Long.MAX_VALUE)),
                 new ContendedKeys(true),
                 new FlushGate(),
                 new ScanReadAhead(Runnable::run),

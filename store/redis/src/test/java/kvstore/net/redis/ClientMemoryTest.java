@@ -10,11 +10,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import kvstore.net.memory.Allowance;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
 
 class ClientMemoryTest {
-    private final ClientMemory memory = new ClientMemory(100);
+    private final ClientMemory memory = new ClientMemory(new Allowance(100));
 
     private final class Client implements ClientMemory.Holder {
         private long heldBytes;

@@ -104,6 +104,37 @@ class RedisBudgetTest {
     }
 
     @Test
+    void valuesThatArriveTogetherWaitBeforeTheyAreRead() throws Exception {
+        int clients = 200;
+        String value = "v".repeat(200_000);
+        List<RawClient> senders = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                Lease others = new Leases(budget).forInput(() -> {})) {
+            others.hold(LIMIT);
+            assertThat(others.mayReceive(() -> {})).isTrue(); // takes the turn
+            List<Future<String>> replies = new ArrayList<>();
+            for (int i = 0; i < clients; i++) {
+                RawClient sender = new RawClient(server.port());
+                senders.add(sender);
+                sender.send("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$200000\r\n" + value.substring(0, 30_000));
+                replies.add(threads.submit(() -> sender.ask(value.substring(30_000))));
+                assertThat(client.ask("PING")).isEqualTo("+PONG");
+            }
+
+            long waitingBytes = budget.usedBytes() - LIMIT;
+            others.hold(0);
+            for (Future<String> reply : replies) {
+                assertThat(reply.get()).isEqualTo("+OK");
+            }
+            assertThat(waitingBytes).isLessThanOrEqualTo((long) clients * Lease.GRANULE_BYTES);
+        } finally {
+            for (RawClient sender : senders) {
+                sender.close();
+            }
+        }
+    }
+
+    @Test
     void pipelineBeyondTheBudgetIsAnsweredInParts() throws IOException {
         for (int i = 0; i < 30; i++) {
             put("k" + i, 300_000 + i);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,6 +43,22 @@ class ScanTest {
         other.close();
         otherServer.close();
         served.close();
+    }
+
+    @Test
+    void longScanDoesNotInvalidateAPausedOne() throws IOException {
+        for (int i = 0; i < 11_000; i++) {
+            served.store.put(("other:" + i).getBytes(StandardCharsets.US_ASCII), new byte[1]);
+        }
+        String paused = client.ask("SCAN 0 COUNT 10").split(" ", -1)[2];
+        assertThat(client.ask("DEL key:110")).isEqualTo(":1");
+
+        String cursor = "0";
+        do {
+            cursor = client.ask("SCAN " + cursor + " COUNT 1").split(" ", -1)[2];
+        } while (!cursor.equals("0"));
+
+        assertThat(client.ask("SCAN " + paused + " COUNT 1")).endsWith("key:111");
     }
 
     @Test

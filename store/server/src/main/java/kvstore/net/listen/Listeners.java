@@ -93,6 +93,7 @@ public final class Listeners {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         pingWhenSilent(channel, Timeouts.PING_REDIS_CLIENT);
+                        ConnectionMeter.addTo(channel);
                         TlsAcceptor.addTo(channel, encryption);
                         accepted.accept(channel);
                     }

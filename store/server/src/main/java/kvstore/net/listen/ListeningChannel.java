@@ -34,6 +34,7 @@ public final class ListeningChannel extends NioServerSocketChannel {
         try {
             NioSocketChannel channel = new NioSocketChannel(this, client);
             var _ = channel.closeFuture().addListener(closed -> limit.leave());
+            ConnectionMeter.addTo(channel);
             onAccept.accept(channel);
             accepted.add(channel);
             return 1;

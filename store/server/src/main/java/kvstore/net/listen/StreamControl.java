@@ -1,7 +1,9 @@
 package kvstore.net.listen;
 
 import io.grpc.Attributes;
+import io.grpc.Codec;
 import io.grpc.Context;
+import io.grpc.DecompressorRegistry;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
@@ -83,6 +85,9 @@ public final class StreamControl extends ServerStreamTracer {
             NettyServerBuilder server, Function<Attributes, @Nullable Channel> connections, MemoryBudget budget) {
         int first = Math.clamp(budget.limit() / FIRST_WINDOWS_PER_POOL, Lease.GRANULE_BYTES, MAX_FIRST_WINDOW_BYTES);
         Port port = new Port(connections, first, MemoryPlan.windowBytes(budget.limit()), new AtomicInteger());
+        // gRPC would inflate a request to any size before it can be admitted. Without a decompressor, it refuses the
+        // call.
+        server.decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, true));
         return server.flowControlWindow(first).addStreamTracerFactory(new Factory() {
             @Override
             public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
@@ -137,6 +142,14 @@ public final class StreamControl extends ServerStreamTracer {
         request = incoming;
         setWindow(0);
         return incoming;
+    }
+
+    /** Keeps the memory guard from closing this call's connection, which belongs to another server. */
+    public void exemptConnection() {
+        Channel open = connection;
+        if (open != null) {
+            ConnectionMeter.exempt(open);
+        }
     }
 
     /** Narrows this stream's window while many such streams are open. */

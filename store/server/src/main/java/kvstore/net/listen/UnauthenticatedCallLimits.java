@@ -23,7 +23,7 @@ public final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory 
     /** The maximum size of a request that needs no credentials. */
     public static final int MAX_OPEN_REQUEST_BYTES = 1 << 10;
 
-    /** The limit on the wire. A health check holds only a name, but a compressed one may expand a thousandfold. */
+    /** A health check holds only the name of a service. */
     private static final int MAX_HEALTH_CHECK_BYTES = 128;
 
     private static final ServerStreamTracer NO_LIMIT = new ServerStreamTracer() {};

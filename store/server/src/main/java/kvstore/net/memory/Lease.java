@@ -25,7 +25,10 @@ public final class Lease implements AutoCloseable {
 
     // Written under the budget's monitor.
     volatile long bytes;
-    MemoryBudget.@Nullable Pool pool;
+
+    @Nullable
+    Pool pool;
+
     long wantedBytes;
     Runnable onGrant = () -> {};
     private int silentTicks;
@@ -82,8 +85,23 @@ public final class Lease implements AutoCloseable {
      * because the client keeps a window that it was given.
      */
     public boolean tryReceive(long receivedBytes, long windowBytes, Runnable onTurn) {
+        hasWaited = true;
         long held = Math.max(bytes, Math.max(GRANULE_BYTES, counted(receivedBytes)));
         return budget.tryReceive(this, held, Math.max(held, counted(receivedBytes + windowBytes)), onTurn);
+    }
+
+    /**
+     * As {@link #mayReceive}, for a request that has declared its size. If the answer is yes, charges all of it. The
+     * caller must not shrink the lease while it waits.
+     */
+    public boolean tryReceiveDeclared(long receivedBytes, long missingBytes, @Nullable Runnable onTurn) {
+        hasWaited = true;
+        return budget.tryReceive(this, counted(receivedBytes), counted(receivedBytes + missingBytes), onTurn);
+    }
+
+    /** Returns how much more a waiting lease wants. */
+    long missingBytes() {
+        return Math.max(0, wantedBytes - bytes);
     }
 
     /** Releases the bytes of a complete request, unless it has the turn to exceed the input pool. */

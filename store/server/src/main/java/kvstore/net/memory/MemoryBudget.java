@@ -1,11 +1,8 @@
 package kvstore.net.memory;
 
 import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,6 +28,8 @@ import org.slf4j.LoggerFactory;
  *   <li>A client that keeps others waiting, by not reading or not sending, is disconnected within a bounded time.
  * </ol>
  *
+ * <p>Memory that no lease covers is the concern of the {@link MemoryGuard}.
+ *
  * <p><b>Threads.</b> Thread-safe. The budget's monitor also guards the state of its leases.
  */
 public final class MemoryBudget {
@@ -38,11 +37,14 @@ public final class MemoryBudget {
     public static final MemoryBudget OF_PROCESS =
             of(new MemoryPlan(MemoryPlan.OF_PROCESS.heapBytes(), PlatformDependent.maxDirectMemory()));
 
+    /** The frequency of the timer that finds stalled clients. */
+    public static final int TICKS_PER_SECOND = 10;
+
     /** While others wait, a client that transfers nothing for this many ticks is disconnected. */
-    static final int STALL_TICKS = 5;
+    static final int STALL_TICKS = 5 * TICKS_PER_SECOND;
 
     /** After the first waiter has waited this many ticks, slow clients are disconnected too. */
-    static final int SLOW_TICKS = 30;
+    static final int SLOW_TICKS = 30 * TICKS_PER_SECOND;
 
     private static final int SMALL_BYTES = 128 << 10;
     private static final int MAX_SHARE_BYTES = 32 << 20;
@@ -58,23 +60,17 @@ public final class MemoryBudget {
     private @Nullable Lease turn;
     private boolean isTicking;
     private volatile boolean isFull;
+    private volatile boolean isInputScarce;
 
-    static final class Pool {
-        private final long limit;
-        private final SequencedSet<Lease> waiting = new LinkedHashSet<>();
-        private long used;
+    /** How short of memory the process really is; see {@link MemoryGuard}. */
+    enum Pressure {
+        NONE,
 
-        /** The ticks since a waiter was last admitted. */
-        private int blockedTicks;
+        /** Only small requests are admitted. */
+        ACUTE,
 
-        private Pool(long limit) {
-            this.limit = limit;
-        }
-
-        /** Returns how many bytes others must release before a lease can have a size; not positive if none. */
-        private long shortfall(Lease lease, long bytes) {
-            return used - (equals(lease.pool) ? lease.bytes : 0) + bytes - limit;
-        }
+        /** No client is the cause, so large requests continue in a fraction of their pools. */
+        LASTING
     }
 
     private static MemoryBudget of(MemoryPlan plan) {
@@ -90,14 +86,14 @@ public final class MemoryBudget {
         this(
                 limit,
                 maxRequestBytes,
-                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run),
+                CompletableFuture.delayedExecutor(1000 / TICKS_PER_SECOND, TimeUnit.MILLISECONDS, Runnable::run),
                 new LimitLog(LoggerFactory.getLogger(MemoryBudget.class)::warn));
     }
 
     /**
      * Creates a budget with its own timer and log.
      *
-     * @param nextTick runs a task a second later. Ticks are counted, so a pause of the server is no client's stall
+     * @param nextTick runs a task one tick later. Ticks are counted, so a pause of the server is no client's stall
      */
     public MemoryBudget(long limit, Executor nextTick, LimitLog log) {
         this(limit, limit / 3, nextTick, log);
@@ -137,6 +133,33 @@ public final class MemoryBudget {
         return isFull;
     }
 
+    /** Returns whether connections should read little at a time, because thousands of them may soon have to wait. */
+    public boolean isInputScarce() {
+        return isInputScarce;
+    }
+
+    private void publishState() {
+        isFull = work.capacity == 0 || work.used >= work.limit;
+        isInputScarce = input.used >= input.capacity / 2;
+    }
+
+    synchronized void restrict(Pressure pressure) {
+        for (Pool pool : List.of(work, input)) {
+            pool.capacity = switch (pressure) {
+                case NONE -> pool.limit;
+                case ACUTE -> 0;
+                case LASTING -> pool.limit / 4;
+            };
+        }
+        publishState();
+        admit();
+    }
+
+    /** Returns the leases whose memory only their clients can release. */
+    synchronized List<Lease> heldByClients() {
+        return holders.stream().filter(Lease::awaitsClient).toList();
+    }
+
     /** Returns the bytes of all leases. */
     public synchronized long usedBytes() {
         return work.used + input.used + small.used;
@@ -152,7 +175,7 @@ public final class MemoryBudget {
         boolean fits = bytes <= lease.bytes
                 || lease.kind == Lease.Kind.FORWARDED
                 || isSmall(lease, bytes)
-                || (work.waiting.isEmpty() && work.shortfall(lease, bytes) <= 0);
+                || (work.waiting.isEmpty() && work.fits(lease, bytes));
         if (fits && bytes > lease.bytes) {
             resize(lease, bytes);
         }
@@ -160,7 +183,7 @@ public final class MemoryBudget {
     }
 
     private boolean isSmall(Lease lease, long bytes) {
-        return bytes <= SMALL_BYTES && small.shortfall(lease, bytes) <= 0;
+        return bytes <= SMALL_BYTES && small.fits(lease, bytes);
     }
 
     synchronized void resize(Lease lease, long bytes) {
@@ -189,7 +212,7 @@ public final class MemoryBudget {
         pool.used += bytes;
         lease.bytes = bytes;
         lease.pool = bytes == 0 ? null : pool;
-        isFull = work.used >= work.limit;
+        publishState();
         var _ = bytes == 0 ? holders.remove(lease) : holders.add(lease);
         if (bytes > 0 && lease.isClosed()) { // another thread has just closed it, and may have seen no bytes
             account(lease, 0);
@@ -202,13 +225,12 @@ public final class MemoryBudget {
         if (tryGrow(lease, bytes)) {
             grant(lease, onGrant);
         } else {
-            lease.wantedBytes = bytes;
-            enqueue(work, lease, onGrant);
+            enqueue(work, lease, bytes, onGrant);
         }
     }
 
     synchronized boolean mayReceive(Lease lease, @Nullable Runnable onTurn) {
-        if (!input.equals(lease.pool) || input.used <= input.limit) {
+        if (!input.equals(lease.pool) || !input.isExceeded()) {
             input.waiting.remove(lease);
             return true;
         }
@@ -216,34 +238,40 @@ public final class MemoryBudget {
             input.waiting.remove(lease);
             return false;
         }
-        if (turn == null) {
-            turn = lease; // the queue is empty, or it would have a turn
-        } else if (!lease.equals(turn)) {
-            enqueue(input, lease, onTurn);
+        if (!takeTurn(lease)) {
+            enqueue(input, lease, 0, onTurn);
         }
         return lease.equals(turn);
     }
 
-    synchronized boolean tryReceive(Lease lease, long receivedBytes, long totalBytes, Runnable onTurn) {
-        if (input.used > input.limit && !isSmall(lease, totalBytes)) {
-            if (turn != null && !lease.equals(turn)) {
-                account(lease, receivedBytes);
-                enqueue(input, lease, onTurn);
-                return false;
+    synchronized boolean tryReceive(Lease lease, long receivedBytes, long totalBytes, @Nullable Runnable onTurn) {
+        boolean needsTurn = totalBytes > lease.bytes && input.isExceeded() && !isSmall(lease, totalBytes);
+        if (needsTurn && (onTurn == null || !takeTurn(lease))) {
+            account(lease, receivedBytes);
+            if (onTurn != null) {
+                enqueue(input, lease, totalBytes, onTurn);
             }
-            turn = lease;
+            return false;
         }
         input.waiting.remove(lease);
         resize(lease, totalBytes);
         return true;
     }
 
-    private void enqueue(Pool pool, Lease lease, Runnable onGrant) {
-        if (pool.waiting.isEmpty()) {
-            pool.blockedTicks = 0;
-        }
+    /** A free turn means that the queue is empty. */
+    private boolean takeTurn(Lease lease) {
+        turn = isTurnFree() ? lease : turn;
+        return lease.equals(turn);
+    }
+
+    private boolean isTurnFree() {
+        return turn == null && input.capacity > 0;
+    }
+
+    private void enqueue(Pool pool, Lease lease, long wantedBytes, Runnable onGrant) {
+        lease.wantedBytes = wantedBytes;
         lease.onGrant = onGrant;
-        pool.waiting.add(lease);
+        pool.enqueue(lease);
         if (!isTicking) {
             isTicking = true;
             nextTick.execute(this::tick);
@@ -251,25 +279,17 @@ public final class MemoryBudget {
     }
 
     private void admit() {
-        while (!work.waiting.isEmpty() && workShortfall() <= 0) {
-            Lease next = next(work);
+        while (!work.waiting.isEmpty() && work.fits(work.waiting.getFirst(), work.waiting.getFirst().wantedBytes)) {
+            Lease next = work.dequeue();
             account(next, next.wantedBytes);
             grant(next, next.onGrant);
         }
-        while (!input.waiting.isEmpty() && (turn == null || input.used <= input.limit)) {
-            Lease next = next(input);
-            turn = input.used > input.limit ? next : turn;
+        while (!input.waiting.isEmpty() && (isTurnFree() || !input.isExceeded())) {
+            Lease next = input.dequeue();
+            turn = input.isExceeded() ? next : turn;
+            account(next, next.bytes + next.missingBytes()); // at once, or the whole queue would be woken
             grant(next, next.onGrant);
         }
-    }
-
-    private long workShortfall() {
-        return work.shortfall(work.waiting.getFirst(), work.waiting.getFirst().wantedBytes);
-    }
-
-    private static Lease next(Pool pool) {
-        pool.blockedTicks = 0;
-        return pool.waiting.removeFirst();
     }
 
     private static void grant(Lease lease, Runnable onGrant) {
@@ -299,30 +319,16 @@ public final class MemoryBudget {
         nextTick.execute(this::tick);
         log.warn("requests wait, because the memory for requests is full: limit={} MiB", work.limit >> 20);
         holders.forEach(Lease::tick);
-        if (!work.waiting.isEmpty()) {
-            reclaim(work, workShortfall());
-        }
-        if (!input.waiting.isEmpty()) {
-            reclaim(input, input.used - input.limit);
-        }
+        reclaim(work, null);
+        reclaim(input, turn);
     }
 
-    /** Disconnects the clients that block a pool, the largest first, until the shortfall is covered. */
-    private void reclaim(Pool pool, long shortfall) {
-        boolean isOverdue = ++pool.blockedTicks >= SLOW_TICKS;
-        // The request with the turn may be queued behind unread replies of other calls, which no lease shows.
-        boolean endsTurn = pool.blockedTicks >= 2 * SLOW_TICKS;
-        List<Lease> blockers = holders.stream()
-                .filter(lease -> pool.equals(lease.pool))
-                .filter(lease -> lease.awaitsClient() || (endsTurn && lease.equals(turn)))
-                .filter(lease -> isOverdue || lease.silentTicks() >= STALL_TICKS)
-                .sorted(Comparator.comparingLong((Lease lease) -> lease.bytes).reversed())
-                .toList();
-        long missing = shortfall;
-        for (int i = 0; i < blockers.size() && missing > 0; i++) {
-            Lease lease = blockers.get(i);
+    private void reclaim(Pool pool, @Nullable Lease exceeding) {
+        if (pool.waiting.isEmpty()) {
+            return;
+        }
+        for (Lease lease : pool.tick(holders.stream(), exceeding)) {
             log.warn("a slow client was disconnected, because others wait for its memory: bytes={}", lease.bytes);
-            missing -= lease.bytes;
             Callbacks.run(lease.disconnect);
         }
     }

@@ -38,9 +38,11 @@ public final class MemoryInterceptor implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         StreamControl stream = StreamControl.current();
         boolean isNode = Authentication.caller().isNode();
-        if (!isNode && call.getMethodDescriptor().getType().clientSendsOneMessage()) {
+        if (isNode) {
+            stream.exemptConnection();
+        } else if (call.getMethodDescriptor().getType().clientSendsOneMessage()) {
             var _ = stream.admitRequest(leases, stream::disconnect);
-        } else if (!isNode) {
+        } else {
             stream.shareWindows();
         }
         StreamMemory memory =

@@ -20,7 +20,7 @@ import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
 import kvstore.net.link.Ranges;
-import kvstore.net.memory.Lease;
+import kvstore.net.memory.CursorMemory;
 import kvstore.net.v1.Entry;
 import kvstore.net.v1.ScanPage;
 import kvstore.net.v1.ScanRequest;
@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * that page. A client that half-closes the call still receives every page that it has requested.
  *
  * <p>The cursor counts against the {@link ReaderBudget}, and an unread page against the {@link StreamMemory}. A page ends
- * early if the memory budget is short, and waits if not even its first entry fits. A suspended scan has no cursor, and opens
- * a new one on the same snapshot for its next page.
+ * early if the memory budget is short, and waits if not even its first entry or the cursor's buffers fit. A suspended scan
+ * has no cursor, and opens a new one on the same snapshot for its next page.
  *
  * <p><b>Threads.</b> Messages arrive in the connection's loop. The cursor is used by workers, one at a time.
  */
@@ -62,8 +62,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private final Executor workers;
     private final StreamMemory memory;
     private final Consumer<ScanCall> onEnd;
-    /** Holds the memory of an entry that had to wait, until the entry is read again. */
-    private final Lease waiting;
+
+    /** Its lease also holds the memory of an entry that had to wait, until the entry is read again. */
+    private final CursorMemory buffers;
 
     // Confined to the event loop.
     private boolean begun;
@@ -111,7 +112,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         this.loop = loop;
         this.workers = workers;
         this.memory = memory;
-        this.waiting = memory.lease();
+        this.buffers = new CursorMemory(memory.lease(), memory.budget());
         this.onEnd = onEnd;
         client.disableAutoRequest();
         client.setOnReadyHandler(this::readNext);
@@ -228,6 +229,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         }
         close(cursor, null);
         cursor = null;
+        buffers.cursorClosed();
         deferredBytes = 0;
         readBytes = 0;
         reader.resize(0);
@@ -236,7 +238,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     /** A scan across shards has a cursor for each, which holds at least one entry, and reads ahead of its share. */
     private synchronized long bufferBytes() {
         long aheadBytes = readBytes / Math.max(1, shards / 4);
-        return shards * (CURSOR_BYTES + Math.max(largestValueBytes, Math.min(aheadBytes, MAX_READAHEAD_BYTES)));
+        long estimate =
+                shards * (CURSOR_BYTES + Math.max(largestValueBytes, Math.min(aheadBytes, MAX_READAHEAD_BYTES)));
+        return Math.max(estimate, buffers.retainedBytes());
     }
 
     private synchronized void evict() {
@@ -244,7 +248,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         closeView();
     }
 
-    /** @param prepaidBytes the size for which the first entry has waited */
+    /** @param prepaidBytes the size for which the first entry has waited, at least 1 after any wait */
     private synchronized void sendPage(int askedBytes, int prepaidBytes) {
         if (evicted) {
             send(failed(service.snapshots().budget().evicted()));
@@ -253,61 +257,72 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         long fullBytes =
                 askedBytes == 0 ? DEFAULT_PAGE_BYTES : Math.min(Integer.toUnsignedLong(askedBytes), MAX_PAGE_BYTES);
         memory.addReply(prepaidBytes);
-        waiting.hold(0);
-        ScanPage page = read(fullBytes, prepaidBytes);
+        buffers.lease().hold(prepaidBytes == 0 ? 0 : Math.min(memory.budget().limit(), buffers.retryBytes()));
+        ScanPage.Builder page = ScanPage.newBuilder().setMayGoOn(mayGoOn);
+        boolean lacksBuffers = false;
+        try {
+            page.setEnd(buffers.read(true, () -> fill(page, fullBytes, prepaidBytes)));
+        } catch (CursorMemory.Shortage _) {
+            lacksBuffers = true;
+        } catch (IOException | RuntimeException | Error e) {
+            page.clear().setFailure(Failures.ofRead(e));
+        }
         if (reader != null) {
             reader.touch();
             reader.resize(bufferBytes());
         }
-        int bytes = deferredBytes;
-        if (service.snapshots().budget().isExceeded()) {
+        int entryBytes = lacksBuffers ? Math.max(1, prepaidBytes) : deferredBytes;
+        if (lacksBuffers || service.snapshots().budget().isExceeded()) {
             suspend();
             service.snapshots().budget().check();
         }
-        if (bytes > 0 && page.getEntriesCount() == 0 && !page.hasFailure() && !closed) {
-            waiting.await(bytes, () -> workers.execute(() -> sendPage(askedBytes, bytes)));
+        if (entryBytes > 0 && page.getEntriesCount() + page.getCount() == 0 && !page.hasFailure() && !closed) {
+            memory.addReply(-prepaidBytes);
+            buffers.lease()
+                    .await(
+                            entryBytes + buffers.retryBytes(),
+                            () -> workers.execute(() -> sendPage(askedBytes, entryBytes)));
         } else {
-            send(page);
+            buffers.lease().hold(0);
+            send(page.build());
         }
     }
 
-    private synchronized ScanPage read(long fullBytes, int prepaidBytes) {
-        ScanPage.Builder page = ScanPage.newBuilder().setMayGoOn(mayGoOn);
+    /** Adds entries to a page, and returns whether the range has ended. */
+    private synchronized boolean fill(ScanPage.Builder page, long fullBytes, int prepaidBytes) throws IOException {
         if (view == null) {
-            return page.setEnd(true).build();
+            return true;
         }
-        try {
-            cursor = cursor == null ? openRest(view) : cursor;
-            for (int bytes = 0; bytes < fullBytes; ) {
-                if (deferredBytes == 0 && !cursor.next()) {
-                    return page.setEnd(true).build();
-                }
-                byte[] keyBytes = cursor.key();
-                ByteString key = UnsafeByteOperations.unsafeWrap(keyBytes);
-                ByteString value = UnsafeByteOperations.unsafeWrap(cursor.value());
-                int entryBytes = key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
-                largestValueBytes = Math.max(largestValueBytes, value.size());
-                boolean isCharged = onlyCount || (bytes == 0 && prepaidBytes > 0) || memory.tryAddReply(entryBytes);
-                deferredBytes = isCharged ? 0 : entryBytes;
-                if (!isCharged) {
-                    break;
-                }
-                if (onlyCount) {
-                    page.setCount(page.getCount() + 1);
-                } else {
-                    Entry.Builder entry = Entry.newBuilder().setKey(key).setValue(value);
-                    cursor.timeToLive().ifPresent(left -> entry.setTtlMillis(left.toMillis()));
-                    cursor.expiry().ifPresent(expiry -> entry.setDeadlineMillis(expiry.toEpochMilli()));
-                    page.addEntries(entry);
-                }
-                lastKey = keyBytes;
-                bytes += entryBytes;
-                readBytes += entryBytes;
+        cursor = cursor == null ? openRest(view) : cursor;
+        for (int bytes = 0; bytes < fullBytes; ) {
+            if (deferredBytes == 0 && !cursor.next()) {
+                return true;
             }
-            return page.build();
-        } catch (IOException | RuntimeException | Error e) {
-            return failed(e);
+            byte[] keyBytes = cursor.key();
+            ByteString key = UnsafeByteOperations.unsafeWrap(keyBytes);
+            ByteString value = UnsafeByteOperations.unsafeWrap(cursor.value());
+            int entryBytes = key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
+            largestValueBytes = Math.max(largestValueBytes, value.size());
+            if (bytes == 0 && prepaidBytes > 0) {
+                memory.addReply(entryBytes - prepaidBytes); // the wait for the buffers includes the copy of a value
+            } else if (!onlyCount && !memory.tryAddReply(entryBytes)) {
+                deferredBytes = entryBytes;
+                break;
+            }
+            deferredBytes = 0;
+            if (onlyCount) {
+                page.setCount(page.getCount() + 1);
+            } else {
+                Entry.Builder entry = Entry.newBuilder().setKey(key).setValue(value);
+                cursor.timeToLive().ifPresent(left -> entry.setTtlMillis(left.toMillis()));
+                cursor.expiry().ifPresent(expiry -> entry.setDeadlineMillis(expiry.toEpochMilli()));
+                page.addEntries(entry);
+            }
+            lastKey = keyBytes;
+            bytes += entryBytes;
+            readBytes += entryBytes;
         }
+        return false;
     }
 
     private static ScanPage failed(Throwable failure) {
@@ -347,7 +362,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
             return;
         }
         over = true;
-        waiting.close();
+        buffers.close();
         onEnd.accept(this);
         try {
             workers.execute(this::closeView);

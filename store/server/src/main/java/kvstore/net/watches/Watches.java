@@ -268,6 +268,7 @@ public final class Watches implements Closeable {
                 entries,
                 watcher.keys(),
                 watcher.client(),
+                readers,
                 revision -> execute(() -> {
                     watcher.fallBehind(revision);
                     catchUp(watcher);

@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import kvstore.net.link.LimitLog;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryBudgetTest {
     private static final int MIB = 1 << 20;
@@ -106,6 +112,70 @@ class MemoryBudgetTest {
         assertThat(events).containsExactly("slow is disconnected");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 100", "3, 100", "9, 100", "16, 100", "9, 50"})
+    void hundredFrozenReadersDelayARequestByAtMostThirtySeconds(int megabytes, int place) {
+        for (int i = 0; i <= 100; i++) {
+            if (i == place) {
+                var _ = awaiting(megabytes * MIB, "healthy");
+            } else {
+                Lease frozen = frozenClient(leases::forReplies);
+                frozen.await((long) megabytes * MIB, () -> frozen.awaitClient(true));
+            }
+        }
+
+        assertThat(secondsUntil("healthy")).isLessThanOrEqualTo(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void hundredFrozenSendersDelayARequestByAtMostThirtySeconds(int megabytes) {
+        for (int i = 0; i < 100; i++) {
+            Lease frozen = frozenClient(leases::forInput);
+            frozen.awaitClient(frozen.tryReceiveDeclared(0, (long) megabytes * MIB, () -> frozen.awaitClient(true)));
+        }
+        assertThat(leases.forInput(() -> {}).tryReceiveDeclared(0, MIB, () -> events.add("healthy")))
+                .isFalse();
+
+        assertThat(secondsUntil("healthy")).isLessThanOrEqualTo(30);
+    }
+
+    @Test
+    void oneFrozenClientDoesNotShortenTheTimeoutOfOthers() {
+        Lease frozen = frozenClient(leases::forReplies);
+        frozen.hold(2 * MIB);
+        frozen.awaitClient(true);
+        Lease pausing = unread(14 * MIB, "pausing");
+        for (int i = 0; i < 100; i++) {
+            var _ = awaiting(16 * MIB, "waiter");
+        }
+
+        tick(MemoryBudget.STALL_TICKS + 2, pausing::progressed);
+        tick(MemoryBudget.STALL_TICKS - 1, () -> {});
+
+        assertThat(frozen.isClosed()).isTrue();
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void thousandsOfDeclaredRequestsExceedTheInputPoolByAtMostTwo() {
+        int bytes = 320 << 10;
+        Queue<Lease> admitted = new ArrayDeque<>();
+        for (int i = 0; i < 3_000; i++) {
+            Lease lease = leases.forInput(() -> {});
+            if (lease.tryReceiveDeclared(0, bytes, () -> admitted.add(lease))) {
+                admitted.add(lease);
+            }
+        }
+
+        for (int i = 0; i < 3_000; i++) {
+            assertThat(budget.usedBytes())
+                    .isEqualTo((long) admitted.size() * bytes)
+                    .isLessThan(4 * MIB + 2 * bytes);
+            admitted.remove().close();
+        }
+    }
+
     @Test
     void stoppedServerLeavesNothingBehind() {
         Lease late = holding(16 * MIB);
@@ -141,6 +211,22 @@ class MemoryBudgetTest {
         lease.hold(bytes);
         lease.awaitClient(true);
         return lease;
+    }
+
+    /** Returns the lease of a client that closes when it is disconnected. */
+    private static Lease frozenClient(Function<Runnable, Lease> kind) {
+        AtomicReference<Lease> lease = new AtomicReference<>();
+        Lease created = kind.apply(() -> Objects.requireNonNull(lease.get()).close());
+        lease.set(created);
+        return created;
+    }
+
+    private int secondsUntil(String event) {
+        int count = 0;
+        for (; !events.contains(event); count++) {
+            ticks.remove().run();
+        }
+        return Math.ceilDiv(count, MemoryBudget.TICKS_PER_SECOND);
     }
 
     private void tick(int count, Runnable beforeEach) {
