@@ -53,7 +53,8 @@ final class ConnectionMeter extends ChannelDuplexHandler implements MemoryGuard.
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof ByteBuf bytes) {
-            unansweredBytes = unansweredBytes + bytes.readableBytes();
+            long before = unansweredBytes; // only this thread writes it
+            unansweredBytes = before + bytes.readableBytes();
             sample(bytes);
         }
         if (isDisconnected) { // the close waits until this thread has read from all other ready connections
