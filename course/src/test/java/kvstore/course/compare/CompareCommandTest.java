@@ -155,6 +155,23 @@ class CompareCommandTest {
                 .containsPattern("largest data set, MB +1?[0-9] +32\\+ +32\\+\n");
     }
 
+    @Test
+    @LongTest
+    void smallHeapIsFilledWithALimitedNumberOfTinyEntries() {
+        assertThat(run.kv(
+                        "compare",
+                        "week1",
+                        "leveled",
+                        "--value-size=4",
+                        "--num=10",
+                        "--runs=1",
+                        "--workloads=fillheap"))
+                .as(run::errors)
+                .isZero();
+
+        assertThat(run.output()).containsPattern("largest data set, MB +[1-7] +10\\+\n");
+    }
+
     private static List<String> amplifications(String text) {
         return text.lines().filter(line -> line.contains("amplification")).toList();
     }
@@ -199,7 +216,7 @@ class CompareCommandTest {
                 List.of("compare", "week2", "--from=" + table, "--key=id", "--runs=1", "--workloads=readrandom");
 
         assertThat(run.kv(with(command, "--json=-"))).as(run::errors).isZero();
-        assertThat(run.errors()).contains("Put 3 keys of");
+        assertThat(run.errors()).contains("Put 3 keys of", "all keys fit into the memtable of week2");
         assertThat(JsonParser.parseString(run.output()).getAsJsonObject().has("counts"))
                 .isTrue();
         Path json = Files.writeString(temporary.resolve("before.json"), run.output());

@@ -69,7 +69,7 @@ final class ChildMeasurer implements Comparison.Measurer {
         if (!load.probes().contains(Probe.FILLHEAP) || !(contender.target() instanceof Target.Engine)) {
             return OptionalInt.empty();
         }
-        int megabytes = HeapProbe.megabytes(child(HeapProbe.class, HeapProbe.JVM_FLAGS));
+        int megabytes = HeapProbe.megabytes(child(HeapProbe.class, HeapProbe.JVM_FLAGS), load);
         FileTree.delete(own.resolve(HeapProbe.STORE)); // or the system would write its dirty pages during the runs
         return OptionalInt.of(megabytes);
     }

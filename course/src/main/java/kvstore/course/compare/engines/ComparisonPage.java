@@ -16,6 +16,7 @@ import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Page;
 import kvstore.bench.report.Sample;
 import kvstore.bench.report.Table;
+import kvstore.course.compare.engines.ComparisonResult.Entrant;
 import kvstore.course.compare.findings.Finding;
 import kvstore.course.compare.findings.Threshold;
 
@@ -25,15 +26,18 @@ public final class ComparisonPage {
 
     private static final String TERMS = """
             Write amplification is the bytes written to files per byte put, including the log. Space amplification is the bytes on disk
-            per byte of live data. A cold get follows an eviction of the store's files from the page cache. A dash means not measured.
+            per byte of live data. A cold get follows an eviction of the store's files from the page cache. The largest data set and the
+            longest put come from stores of their own, whose puts wait for no fsync: one fills a small heap, and the other flushes one
+            large memtable. The workloads below can therefore have a longer put. A dash means not measured.
             """;
 
     private static final String METHOD = """
             Each engine had its own JVM. After a warm-up, the engines took turns in a rotating order, with a new store for each run. All
-            received the same keys and values in the same order. Counts come from a separate, untimed run. A time is the median of the runs'
-            mean latencies; ± and the error bars cover its confidence interval. Percentiles cover all operations of all runs. Plots over
-            time are from the run with the median throughput. With several sizes, findings and percentiles are those of the largest. At the
-            end of each run, a copy of the open store's files was recovered, as after a kill, and every key was checked.
+            received the same keys and values in the same order. Counts come from a separate, untimed run. A time is the median of the
+            runs; ± and the error bars cover its confidence interval. Within a run, cold gets and puts with fsync count by their median
+            latency, and other operations by their mean. Percentiles cover all operations of all runs. Plots over time are from the run
+            with the median throughput. With several sizes, findings and percentiles are those of the largest. At the end of each run, a
+            copy of the open store's files was recovered, as after a kill, and every key was checked.
             """;
 
     private final Report report;
@@ -87,7 +91,7 @@ public final class ComparisonPage {
             page.heading("All outcomes");
             page.table(table(Metric.outcomes(outcome)));
             page.paragraph(TERMS);
-            page.folded("Counts that explain them", table(Metric.explaining()));
+            page.folded("Counts that explain them", table(Metric.explaining(outcome)));
             for (String metric : outcome.metrics()) {
                 page.heading(ReportLabels.title(metric));
                 page.paragraph("Workload: " + ReportLabels.description(metric) + ".");
@@ -116,7 +120,7 @@ public final class ComparisonPage {
                     "**" + title.substring(0, title.length() - chapter.length()).strip() + "** "
                             + tradeOff.lesson()
                                     .map(lesson -> "[" + chapter + "](" + docs + lesson.page() + ")")
-                                    .orElse(""));
+                                    .orElseGet(() -> weekLink(tradeOff.pair())));
             List<String> items = tradeOff.findings().stream()
                     .map(finding -> (finding.kind() == Finding.Kind.NONE ? "no clear change" : finding.kind()) + " in "
                             + finding.topic() + ": " + finding.evidence())
@@ -125,6 +129,14 @@ public final class ComparisonPage {
         }
         page.paragraph(
                 Threshold.LEGEND + " A cause is named only if it was the one difference between two contenders.");
+    }
+
+    /** Links the chapters that lead from the baseline's week to the contender's. */
+    private String weekLink(Pair pair) {
+        Entrant own = outcome.entrant(pair.contender());
+        return own.isSimple() && own.week() > outcome.entrant(pair.baseline()).week()
+                ? "[the chapters of week " + own.week() + "](" + docs + "week" + own.week() + "/README.md)"
+                : "";
     }
 
     /** Plots the outcomes that have a finding, or all of them if none has. */

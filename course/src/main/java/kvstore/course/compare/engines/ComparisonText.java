@@ -1,5 +1,6 @@
 package kvstore.course.compare.engines;
 
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,11 +54,10 @@ public final class ComparisonText {
         ComparisonResult outcome = report.outcome();
         if (outcome.correct() && !outcome.done().isEmpty()) {
             if (details || report.steps().isEmpty()) {
-                String title = "MEDIAN of " + ReportLabels.counted(outcome.runs(), "run", "runs");
-                text.tables(outcome.names(), title, Metric.measured(outcome));
+                text.tables(outcome.names(), "MEDIAN of " + runs(outcome), Metric.measured(outcome));
             }
             if (details) {
-                text.tables(outcome.names(), "COUNTS that explain", Metric.explaining());
+                text.tables(outcome.names(), "COUNTS that explain", Metric.explaining(outcome));
                 text.workloads();
                 text.paragraph(Threshold.LEGEND);
             }
@@ -74,6 +74,15 @@ public final class ComparisonText {
         report.outcome().failures().forEach(failure -> warnings.paragraph("kv: failed: " + failure));
         ReliabilityWarnings.of(report.outcome()).forEach(doubt -> warnings.paragraph("kv: warning: " + doubt));
         return warnings.text.toString();
+    }
+
+    /** The contenders of a baseline, and those that have failed, can have another number of runs. */
+    private static String runs(ComparisonResult outcome) {
+        IntSummaryStatistics runs = outcome.names().stream()
+                .mapToInt(name -> outcome.runsOf(name).size())
+                .summaryStatistics();
+        return (runs.getMin() < runs.getMax() ? runs.getMin() + " to " : "")
+                + ReportLabels.counted(runs.getMax(), "run", "runs");
     }
 
     private void tables(List<String> names, String title, List<Metric> metrics) {
@@ -98,7 +107,8 @@ public final class ComparisonText {
         boolean hasWeeks = report.tradeOffs().stream()
                 .map(tradeOff -> outcome.entrant(tradeOff.pair().contender()))
                 .anyMatch(entrant -> entrant.isSimple() && !entrant.isOwnDesign());
-        paragraph("All results were correct. More: --details, --report"
+        paragraph((outcome.complete() ? "All results were correct." : "The comparison is incomplete.")
+                + " More: --details, --report"
                 + (hasWeeks && report.steps().isEmpty() ? "; causes: weekN --steps" : ""));
     }
 

@@ -16,13 +16,16 @@ import kvstore.bench.workload.Values;
 public final class HeapProbe {
     static final String STORE = "small-heap";
     static final int HEAP_MB = 24;
-    static final int MAX_MB = 32;
     static final List<String> JVM_FLAGS = List.of("-Xmx" + HEAP_MB + "m", "-XX:+ExitOnOutOfMemoryError");
 
     /** The size of the memtable and of the cache. A user would also choose them to fit the heap. */
     private static final long BUFFER_BYTES = 2 << 20;
 
     private static final long MB = 1_000_000;
+    private static final int MAX_MB = 32;
+
+    /** More keys than a map can hold in this heap. Reaching {@link #MAX_MB} with tiny entries would take minutes. */
+    private static final long MAX_KEYS = 500_000;
 
     private final Subject store;
     private final Keys keys;
@@ -38,11 +41,16 @@ public final class HeapProbe {
         this.values = load.plan().values();
     }
 
-    /** Returns the megabytes that the child stored before it ran out of memory, or {@link #MAX_MB}. */
-    static int megabytes(ChildJvm child) throws IOException {
+    /** Returns the megabytes at which the probe stops. */
+    static int limit(LoadSettings load) {
+        return (int) Math.min(MAX_MB, MAX_KEYS * (Keys.BYTES + load.valueBytes()) / MB);
+    }
+
+    /** Returns the megabytes that the child stored before it ran out of memory, or the {@link #limit}. */
+    static int megabytes(ChildJvm child, LoadSettings load) throws IOException {
         int stored = 0;
         try (ChildSession session = new ChildSession(child)) {
-            for (; stored < MAX_MB; stored++) {
+            for (; stored < limit(load); stored++) {
                 session.request(Integer.toString(stored + 1));
             }
         } catch (IOException e) {

@@ -209,6 +209,7 @@ sealed interface Metric {
         @Override
         public DoubleStream values(ComparisonResult outcome, String name, int size) {
             return outcome.runsOf(name).stream()
+                    .filter(_ -> !equals(SYNCED_PUT) || !outcome.entrant(name).remote()) // its server may not fsync
                     .mapToDouble(run -> mean(run.at(size), outcome.load().threads()));
         }
 
@@ -259,11 +260,14 @@ sealed interface Metric {
                 .toList();
     }
 
-    /** Returns the counts that only explain findings. */
-    static List<Metric> explaining() {
+    /** Returns the counts that only explain findings, without those that no contender has. */
+    static List<Metric> explaining(ComparisonResult outcome) {
         return Stream.of(Count.values())
                 .<Metric>map(count -> count)
                 .dropWhile(count -> count != Count.FSYNCS)
+                .filter(count -> outcome.names().stream()
+                        .anyMatch(name ->
+                                !count.rounds(outcome, name, outcome.largest()).isEmpty()))
                 .toList();
     }
 
@@ -300,14 +304,14 @@ sealed interface Metric {
     }
 
     /** Returns whether a value is only the point at which the measurement stops. */
-    default boolean isLowerBound(Estimate estimate) {
-        return this == Count.CAPACITY && estimate.value().intValue() >= HeapProbe.MAX_MB;
+    default boolean isLowerBound(Estimate estimate, LoadSettings load) {
+        return this == Count.CAPACITY && estimate.value().intValue() >= HeapProbe.limit(load);
     }
 
     /** Returns the text of a table cell. */
     default String cell(ComparisonResult outcome, String name, int size) {
         return estimate(outcome, name, size)
-                .map(estimate -> estimate + (isLowerBound(estimate) ? "+" : ""))
+                .map(estimate -> estimate + (isLowerBound(estimate, outcome.load()) ? "+" : ""))
                 .orElse("–");
     }
 }

@@ -21,12 +21,21 @@ final class ReliabilityWarnings {
         }
         outcome.machine().ramDiskWarning().ifPresent(warnings::add);
         java(outcome, warnings);
-        if (outcome.runs() < Threshold.TIMED_ROUNDS) {
-            warnings.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
-                    + " too few for a time to be a finding: use --runs 3 or more.");
-        }
+        runs(outcome, warnings);
         length(outcome, warnings);
+        tables(outcome, warnings);
         return warnings;
+    }
+
+    private static void runs(ComparisonResult outcome, List<String> warnings) {
+        List<String> few = outcome.names().stream()
+                .filter(name -> outcome.runsOf(name).size() < Threshold.TIMED_ROUNDS)
+                .toList();
+        if (!few.isEmpty()) {
+            warnings.add("a time needs " + Threshold.TIMED_ROUNDS + " runs to be a finding, and "
+                    + (few.equals(outcome.names()) ? "there were" : ReportLabels.list(few) + " had") + " fewer"
+                    + (outcome.complete() ? ": raise --runs." : "."));
+        }
     }
 
     private static void java(ComparisonResult outcome, List<String> warnings) {
@@ -41,6 +50,19 @@ final class ReliabilityWarnings {
                 .ifPresent(argument ->
                         warnings.add("the engines ran without Java's optimising compiler: start Java without "
                                 + argument + " (KV_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
+    }
+
+    private static void tables(ComparisonResult outcome, List<String> warnings) {
+        List<String> inMemory = outcome.names().stream()
+                .filter(name -> outcome.entrant(name).week() > 1)
+                .filter(name -> Metric.Count.SEARCHED
+                        .rounds(outcome, name, outcome.largest())
+                        .contains(0.0))
+                .toList();
+        if (!inMemory.isEmpty()) {
+            warnings.add("all keys fit into the memtable of " + ReportLabels.list(inMemory)
+                    + ", so the reads show nothing about tables: use more keys, or lower --memtable-size.");
+        }
     }
 
     private static void length(ComparisonResult outcome, List<String> warnings) {

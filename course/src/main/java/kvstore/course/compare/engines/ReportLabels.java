@@ -63,7 +63,7 @@ final class ReportLabels {
 
     /** Formats store sizes, such as {@code 4,000 and 16,000 keys}. */
     static String sizes(List<Integer> sizes) {
-        return list(sizes.stream().map(size -> whole(size)).toList()) + " keys";
+        return list(sizes.stream().map(size -> whole(size)).toList()) + (sizes.equals(List.of(1)) ? " key" : " keys");
     }
 
     /** Formats a fraction as a percentage, such as {@code 3 %}. */

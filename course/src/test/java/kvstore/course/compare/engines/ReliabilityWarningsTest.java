@@ -39,7 +39,17 @@ class ReliabilityWarningsTest {
                         .contender("map", 100, 200)
                         .outcome()))
                 .anySatisfy(doubt -> assertThat(doubt).startsWith("assertions were on"))
-                .anySatisfy(doubt -> assertThat(doubt).startsWith("2 runs are too few"));
+                .anySatisfy(doubt -> assertThat(doubt).startsWith("a time needs 3 runs"));
+    }
+
+    @Test
+    void namesAContenderWithTooFewRunsSuchAsThatOfABaseline() {
+        ComparisonResults results =
+                new ComparisonResults().contender("map", 100).contender("lsm", 900, 900, 900);
+
+        assertThat(ReliabilityWarnings.of(results.outcome()))
+                .containsExactly("a time needs 3 runs to be a finding, and map had fewer: raise --runs.");
+        assertThat(results.text()).contains("MEDIAN of 1 to 3 runs");
     }
 
     @Test

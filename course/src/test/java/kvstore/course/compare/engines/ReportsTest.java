@@ -71,6 +71,15 @@ class ReportsTest {
         assertThat(ComparisonPage.chart(TWO)).contains(">" + ComparisonResults.LONGEST_NAME + "<", ">19.0 ±1.0<");
     }
 
+    @Test
+    void pageOfTwoWeeksLinksTheLaterWeekAndOmitsCountsThatNeitherHas() {
+        Report weeks = report(new ComparisonResults().contender("week1", 1).contender("week2", 1));
+
+        assertThat(ComparisonPage.html(weeks, DOCS))
+                .contains("<a href=\"../docs/week2/README.md\">", "seek reads")
+                .doesNotContain("a get searches");
+    }
+
     @ParameterizedTest
     @EnumSource
     void chapterOfEachLessonExists(Lesson lesson) {

@@ -205,6 +205,26 @@ class SummaryTest {
     }
 
     @Test
+    void incompleteComparisonDoesNotCallAllResultsCorrect() {
+        ComparisonResult outcome =
+                new ComparisonResults().contender("lsm", 1).outcome().interrupted();
+
+        assertThat(ComparisonResults.text(new Report(outcome, List.of()), false))
+                .contains("The comparison is incomplete")
+                .doesNotContain("correct");
+    }
+
+    @Test
+    void remoteStoreHasNoPutWithFsyncBecauseItsServerDecidesThat() {
+        assertThat(new ComparisonResults()
+                        .reading(Workload.FILLSYNC)
+                        .contender("lsm", 1)
+                        .contender("localhost:1", 1)
+                        .text())
+                .containsPattern("put with fsync, µs +500 ±\\? +–\n");
+    }
+
+    @Test
     void whatIsNotMeasuredIsADashAndNoFinding() {
         assertThat(new ComparisonResults()
                         .contender("lsm", 1)
