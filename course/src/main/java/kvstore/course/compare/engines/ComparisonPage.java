@@ -122,8 +122,7 @@ public final class ComparisonPage {
                                     .map(lesson -> "[" + chapter + "](" + docs + lesson.page() + ")")
                                     .orElseGet(() -> weekLink(tradeOff.pair())));
             List<String> items = tradeOff.findings().stream()
-                    .map(finding -> (finding.kind() == Finding.Kind.NONE ? "no clear change" : finding.kind()) + " in "
-                            + finding.topic() + ": " + finding.evidence())
+                    .map(finding -> finding.kind() + " in " + finding.topic() + ": " + finding.evidence())
                     .toList();
             page.list(items.isEmpty() ? List.of("no clear gain or cost") : items);
         }

@@ -8,6 +8,7 @@ import kvstore.bench.report.Estimate;
 import kvstore.course.compare.engines.ComparisonResult.Entrant;
 import kvstore.course.compare.findings.Finding;
 import kvstore.course.compare.findings.Finding.Kind;
+import kvstore.course.compare.findings.Threshold;
 
 /**
  * What a contender gains and what it costs against its baseline, at the largest size. A cause is named only if it is the
@@ -82,11 +83,26 @@ record TradeOff(ComparisonResult outcome, Pair pair) {
             Kind kind = kind(metric);
             boolean isAim = pair.step() != null && pair.step().aim().equals(metric);
             if (own.isPresent() && base.isPresent() && (kind != Kind.NONE || isAim)) {
-                findings.add(new Finding(kind, metric.title(), evidence(metric, kind, own.get(), base.get())));
+                String evidence = evidence(metric, kind, own.get(), base.get());
+                findings.add(
+                        kind == Kind.NONE ? missedAim(metric, evidence) : new Finding(kind, metric.title(), evidence));
             }
         }
         findings.sort(Finding.GAINS_FIRST);
         return findings;
+    }
+
+    /** "No clear change" beside a large difference would call a lesson useless for lack of runs. */
+    private Finding missedAim(Metric metric, String evidence) {
+        List<Double> own = metric.rounds(outcome, pair.contender(), outcome.largest());
+        List<Double> base = metric.rounds(outcome, pair.baseline(), outcome.largest());
+        Threshold threshold = metric.threshold();
+        if (!threshold.isMedianBelow(own, base) && !threshold.isMedianBelow(base, own)) {
+            return new Finding(Kind.NONE, metric.title(), evidence);
+        }
+        boolean hasFewRuns = Math.min(own.size(), base.size()) < threshold.minRounds();
+        return new Finding(
+                Kind.UNDECIDED, metric.title(), evidence + (hasFewRuns ? "; too few runs" : "; not in every run"));
     }
 
     Kind kind(Metric metric) {

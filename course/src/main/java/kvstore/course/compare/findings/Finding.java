@@ -16,12 +16,14 @@ public record Finding(Kind kind, String topic, String evidence) {
     public enum Kind {
         /** No clear difference in an outcome that should have had one. */
         NONE,
+        /** A large difference in such an outcome, which too few runs confirm. */
+        UNDECIDED,
         GAIN,
         COST;
 
         @Override
         public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+            return this == NONE ? "no clear change" : name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -39,8 +41,8 @@ public record Finding(Kind kind, String topic, String evidence) {
 
     /** Returns the line for a terminal. */
     public String line() {
-        return kind == Kind.NONE
-                ? " no clear change in " + topic + ": " + evidence
+        return kind == Kind.NONE || kind == Kind.UNDECIDED
+                ? " " + kind + " in " + topic + ": " + evidence
                 : String.format(Locale.ROOT, " %s %-20s %s", kind, topic, evidence);
     }
 }

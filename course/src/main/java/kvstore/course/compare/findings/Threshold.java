@@ -33,13 +33,15 @@ public record Threshold(double factor, double minDifference, int minRounds) {
     /** Returns whether one series is clearly below another. Each has one value per round. */
     public boolean isBelow(List<Double> low, List<Double> high) {
         int rounds = Math.min(low.size(), high.size());
-        if (rounds < minRounds) {
-            return false;
-        }
+        return rounds >= minRounds
+                && isMedianBelow(low, high)
+                && IntStream.range(0, rounds).allMatch(round -> high.get(round) >= low.get(round) * CLEAR);
+    }
+
+    /** Returns whether the medians alone differ enough. Neither series may be empty. */
+    public boolean isMedianBelow(List<Double> low, List<Double> high) {
         double lower = Sample.median(low, Double::doubleValue);
         double higher = Sample.median(high, Double::doubleValue);
-        return higher >= lower * factor
-                && higher - lower > minDifference
-                && IntStream.range(0, rounds).allMatch(round -> high.get(round) >= low.get(round) * CLEAR);
+        return higher >= lower * factor && higher - lower > minDifference;
     }
 }

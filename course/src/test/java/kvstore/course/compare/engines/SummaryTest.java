@@ -36,6 +36,26 @@ class SummaryTest {
                 .contains(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            110 110 110 | no clear change in seek: .*
+            900 900     | undecided in seek: .*; too few runs
+            900 900 110 | undecided in seek: .*; not in every run
+            """)
+    void lessonWithALargeUnconfirmedEffectIsUndecided(String rates, String expected) {
+        double[] own =
+                Stream.of(rates.split(" ", -1)).mapToDouble(Double::parseDouble).toArray();
+        ComparisonResult outcome = new ComparisonResults()
+                .reading(Workload.SEEKRANDOM)
+                .contender("week3:compaction=none", 100, 100, 100)
+                .contender("week3", own)
+                .outcome();
+
+        assertThat(new TradeOff(outcome, new Pair("week3", "week3:compaction=none", Lesson.LEVELED)).findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.line()).matches(" " + expected));
+    }
+
     @Test
     void countExplainsATimeThatAgreesWithIt() {
         assertThat(seeks(100e3, 500e3)).containsPattern("gain seek +2.00 vs 10.0 µs \\(5×\\); 3 vs 28 files read\n");
