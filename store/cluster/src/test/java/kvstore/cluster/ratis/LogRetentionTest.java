@@ -8,11 +8,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LogRetentionTest {
+    /** One MiB, unless a small heap makes the segments smaller. */
+    private static final long UNIT_BYTES = RatisSettings.SEGMENT_BYTES / 4;
+
     @ParameterizedTest
     @CsvSource({"129, 0, true", "100, 4, false", "100, 6, true", "31, 600, false"})
-    void aLogIsTooLongAtItsLimitOrIfItIsLongAndOld(long megabytes, long minutes, boolean tooLong) {
+    void aLogIsTooLongAtItsLimitOrIfItIsLongAndOld(long units, long minutes, boolean tooLong) {
         assertThat(LogRetention.isTooLong(
-                        megabytes << 20, 128 << 20, TimeUnit.MINUTES.toNanos(minutes), ClusterTiming.DEFAULT))
+                        units * UNIT_BYTES, 128 * UNIT_BYTES, TimeUnit.MINUTES.toNanos(minutes), ClusterTiming.DEFAULT))
                 .isEqualTo(tooLong);
     }
 }
