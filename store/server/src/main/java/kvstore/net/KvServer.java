@@ -21,6 +21,7 @@ import kvstore.net.link.OneShard;
 import kvstore.net.link.Workers;
 import kvstore.net.listen.ClientLimit;
 import kvstore.net.listen.Listeners;
+import kvstore.net.memory.Allowance;
 import kvstore.net.memory.Leases;
 import kvstore.net.memory.MemoryBudget;
 import kvstore.net.server.MemoryInterceptor;
@@ -72,7 +73,8 @@ public final class KvServer implements Closeable {
         this.leases = new Leases(memory);
         MemoryPlan plan = MemoryPlan.OF_PROCESS;
         long readerBytes = authentication.isOfNode() ? plan.nodeReaderBytes() : plan.serverReaderBytes();
-        this.readers = new ReaderBudget(readerBytes, HeapGauge.RETAINED, workers, System::nanoTime);
+        this.readers =
+                new ReaderBudget(readerBytes, Allowance.OF_CONNECTIONS, HeapGauge.RETAINED, workers, System::nanoTime);
         this.snapshots = new OpenSnapshots(SNAPSHOT_LEASE, System::nanoTime, readers);
         this.endpoint =
                 new StoreEndpoint(authentication.guard().around(service, "grpc"), snapshots, loops, workers, memory);

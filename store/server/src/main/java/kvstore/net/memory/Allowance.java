@@ -34,6 +34,11 @@ public final class Allowance {
         return limit;
     }
 
+    /** Returns how much of this limit is unused. */
+    public synchronized long freeBytes() {
+        return Math.max(0, limit - used);
+    }
+
     /** Takes memory, unless that would exceed a limit. */
     public synchronized boolean tryTake(long bytes) {
         boolean fits = used + bytes <= limit && (whole == null || whole.tryTake(bytes));

@@ -63,12 +63,14 @@ public final class CursorMemory implements LargeBuffers.Account, AutoCloseable {
     public void allocating(int bytes) {
         largestBytes = Math.max(largestBytes, bytes);
         loadingBytes += bytes;
-        retryBytes = Math.max(retryBytes, retainedBytes + loadingBytes + largestBytes);
+        long cursorBytes = retainedBytes + loadingBytes + largestBytes;
+        retryBytes = Math.max(retryBytes, cursorBytes);
         if (tryHold()) {
             return;
         }
         if (mayAbort) {
-            retryBytes = Math.min(limit, 2 * retryBytes); // so that a cursor with many runs needs few attempts
+            // Twice the need, so that a cursor with many runs needs few attempts.
+            retryBytes = Math.min(limit, Math.max(retryBytes, 2 * cursorBytes));
             throw new Shortage();
         }
         lease.hold(neededBytes());

@@ -31,8 +31,10 @@ public final class Lease implements AutoCloseable {
 
     long wantedBytes;
     Runnable onGrant = () -> {};
+    boolean hasOvertaken;
     private int silentTicks;
 
+    volatile boolean isUrgent;
     private volatile boolean awaitsClient;
     private volatile boolean hasProgressed;
     private volatile boolean hasWaited;
@@ -68,6 +70,11 @@ public final class Lease implements AutoCloseable {
     public void await(long totalBytes, Runnable onGrant) {
         hasWaited = true;
         budget.await(this, counted(Math.min(totalBytes, budget.limit())), onGrant);
+    }
+
+    /** Lets this lease wait at the front of the queue, because its owner keeps old data alive while it waits. */
+    public void makeUrgent() {
+        isUrgent = true;
     }
 
     /**

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * <p><b>Invariants.</b>
  *
  * <ol>
- *   <li>A lease that waits for work memory holds none, and the queue is FIFO. All holders can therefore finish.
+ *   <li>A lease that waits for work memory holds none, so all holders can finish. The queue is FIFO, except that a
+ *       bounded number of {@linkplain Lease#makeUrgent urgent} leases may pass each waiter.
  *   <li>Input cannot be dropped and read again. So while its pool is full, one connection at a time has the turn to
  *       complete a request beyond the limit. Work never waits for input memory.
  *   <li>A request from another node never waits, because two nodes could wait for each other. The sender has admitted it.
@@ -226,6 +227,7 @@ public final class MemoryBudget {
             grant(lease, onGrant);
         } else {
             enqueue(work, lease, bytes, onGrant);
+            admit(); // an urgent lease is first now, and may fit
         }
     }
 

@@ -23,6 +23,9 @@ final class Pool {
 
     private static final int TIMEOUT_DIVISOR = 4;
 
+    /** How many urgent leases may pass the first ordinary waiter, which must not starve. */
+    static final int MAX_OVERTAKES = 16;
+
     final long limit;
     final SequencedSet<Lease> waiting = new LinkedHashSet<>();
     long used;
@@ -30,8 +33,11 @@ final class Pool {
     /** What may be admitted now. Below the limit while the process is short of memory. */
     long capacity;
 
-    /** The ticks since a waiter was last admitted. */
+    /** The ticks since a waiter was last admitted in its order. */
     int blockedTicks;
+
+    /** The leases that have passed the queue since then. */
+    private int overtakes;
 
     private int timeoutTicks = MemoryBudget.STALL_TICKS;
 
@@ -64,15 +70,26 @@ final class Pool {
     void enqueue(Lease lease) {
         if (waiting.isEmpty()) {
             blockedTicks = 0;
+            overtakes = 0;
             lastVictims.clear();
             calmDown();
         }
-        waiting.add(lease);
+        lease.hasOvertaken = lease.isUrgent && !waiting.isEmpty() && overtakes < MAX_OVERTAKES;
+        if (lease.hasOvertaken) {
+            overtakes++;
+            waiting.addFirst(lease);
+        } else {
+            waiting.add(lease);
+        }
     }
 
     Lease dequeue() {
-        blockedTicks = 0;
-        return waiting.removeFirst();
+        Lease first = waiting.removeFirst();
+        if (!first.hasOvertaken) {
+            blockedTicks = 0;
+            overtakes = 0;
+        }
+        return first;
     }
 
     /**

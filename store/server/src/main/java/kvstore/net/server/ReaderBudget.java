@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import kvstore.base.HeapGauge;
 import kvstore.net.RefusedException;
 import kvstore.net.link.LimitLog;
+import kvstore.net.memory.Allowance;
 import kvstore.net.v1.Failure.Reason;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * readers first, and among equals the least recently used. A client that leaks cursors thus loses its own, and a slow
  * scan of another client survives. The last candidate is never evicted, because one reader retains a bounded amount.
  *
+ * <p>A few prompt scans beside heavy writes can retain more memtables than the budget holds. So old data may also fill
+ * what the connections leave of their allowance. It takes nothing from them: once they need it, the next check evicts.
+ *
  * <p><b>Threads.</b> Thread-safe. Evictions run on the workers, because closing a reader may block on disk I/O.
  */
 public final class ReaderBudget {
@@ -33,6 +37,7 @@ public final class ReaderBudget {
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final long maxBytes;
+    private final Allowance connections;
     private final HeapGauge retained;
     private final Executor workers;
     private final LongSupplier nanoTime;
@@ -43,8 +48,10 @@ public final class ReaderBudget {
     private final AtomicBoolean evicting = new AtomicBoolean();
 
     /** @param retained the old data that all readers of the process retain */
-    public ReaderBudget(long maxBytes, HeapGauge retained, Executor workers, LongSupplier nanoTime) {
+    public ReaderBudget(
+            long maxBytes, Allowance connections, HeapGauge retained, Executor workers, LongSupplier nanoTime) {
         this.maxBytes = maxBytes;
+        this.connections = connections;
         this.retained = retained;
         this.workers = workers;
         this.nanoTime = nanoTime;
@@ -139,25 +146,31 @@ public final class ReaderBudget {
 
     /** Frees an eighth more than necessary, so that the readers are not sorted again for each new one. */
     private void reclaim() {
-        long targetBytes = maxBytes - maxBytes / 8;
-        if (pinnedBytes() > maxBytes) {
-            evict(targetBytes);
+        long maxPinnedBytes = maxPinnedBytes();
+        if (pinnedBytes() > maxPinnedBytes) {
+            evict(maxPinnedBytes);
         }
+        long targetBytes = maxBytes - maxBytes / 8;
         List<Reader> order = bufferBytes.get() == 0 ? List.of() : evictionOrder(true);
         for (int i = 0; i < order.size() && pinnedBytes() + bufferBytes.get() > targetBytes; i++) {
             order.get(i).suspension.run();
         }
     }
 
-    private void evict(long targetBytes) {
-        List<Reader> order = evictionOrder(fixedBytes.get() > maxBytes / 2);
+    private long maxPinnedBytes() {
+        return maxBytes + connections.freeBytes();
+    }
+
+    private void evict(long limitBytes) {
+        long targetBytes = limitBytes - limitBytes / 8;
+        List<Reader> order = evictionOrder(fixedBytes.get() > limitBytes / 2);
         for (int i = 0; i < order.size() - 1 && pinnedBytes() > targetBytes; i++) {
             Reader reader = order.get(i);
             log.warn(
                     "closing old scans and snapshots, because they retain too much memory; make the client close its"
                             + " cursors, snapshots and transactions: client={}, bytes={}",
                     reader.connection.address(),
-                    maxBytes);
+                    limitBytes);
             reader.close();
             reader.eviction.run();
         }
@@ -194,7 +207,7 @@ public final class ReaderBudget {
         return new RefusedException(
                 Reason.SNAPSHOT_GONE,
                 "the server closed this scan or snapshot, because its clients' open ones exceeded their memory budget of "
-                        + (maxBytes >> 20)
+                        + (maxPinnedBytes() >> 20)
                         + " MiB; close cursors, snapshots and transactions promptly, and start again");
     }
 }

@@ -114,6 +114,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         this.memory = memory;
         this.buffers = new CursorMemory(memory.lease(), memory.budget());
         this.onEnd = onEnd;
+        buffers.lease().makeUrgent(); // or scans would pile up in the queue, until their snapshots are evicted
         client.disableAutoRequest();
         client.setOnReadyHandler(this::readNext);
         client.setOnCancelHandler(this::end);

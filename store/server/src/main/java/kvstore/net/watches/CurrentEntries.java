@@ -55,6 +55,7 @@ final class CurrentEntries {
         this.client = client;
         this.readers = readers;
         this.onEnd = onEnd;
+        buffers.lease().makeUrgent(); // it may wait with an open snapshot
     }
 
     /** Sends pages while the client is ready. */

@@ -38,6 +38,24 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void urgentLeasePassesTheQueueButCannotStarveIt() {
+        Lease holder = holding(8 * MIB);
+        Lease whole = awaiting(16 * MIB, "whole");
+        Lease scan = leases.forWork();
+        scan.makeUrgent();
+
+        for (int page = 0; page <= Pool.MAX_OVERTAKES; page++) {
+            scan.await(MIB, () -> events.add("page"));
+        }
+        assertThat(events).hasSize(Pool.MAX_OVERTAKES).containsOnly("page");
+
+        events.clear();
+        holder.close();
+        whole.close();
+        assertThat(events).containsExactly("whole", "page");
+    }
+
+    @Test
     void holdersThatNeedMoreDoNotDeadlock() {
         Lease one = holding(8 * MIB);
         Lease other = holding(8 * MIB);

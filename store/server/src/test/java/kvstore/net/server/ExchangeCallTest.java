@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import kvstore.base.HeapGauge;
 import kvstore.net.ScriptedService;
+import kvstore.net.memory.Allowance;
 import kvstore.net.memory.Leases;
 import kvstore.net.memory.MemoryBudget;
 import kvstore.net.v1.Found;
@@ -238,7 +239,7 @@ class ExchangeCallTest {
         OpenSnapshots snapshots = new OpenSnapshots(
                 Duration.ofSeconds(30),
                 System::nanoTime,
-                new ReaderBudget(Long.MAX_VALUE, new HeapGauge(), Runnable::run, System::nanoTime));
+                new ReaderBudget(Long.MAX_VALUE, new Allowance(0), new HeapGauge(), Runnable::run, System::nanoTime));
         ExchangeCall call = new ExchangeCall(
                 new SnapshotRequests(service, snapshots, Runnable::run),
                 client,

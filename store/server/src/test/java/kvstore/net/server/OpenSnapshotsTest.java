@@ -15,6 +15,7 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.RefusedException;
+import kvstore.net.memory.Allowance;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class OpenSnapshotsTest {
     private final AtomicLong clock = new AtomicLong();
     private final HeapGauge retained = new HeapGauge();
-    private final ReaderBudget budget = new ReaderBudget(1 << 20, retained, Runnable::run, clock::get);
+    private final ReaderBudget budget =
+            new ReaderBudget(1 << 20, new Allowance(0), retained, Runnable::run, clock::get);
     private final OpenSnapshots snapshots = new OpenSnapshots(Duration.ofSeconds(30), clock::get, budget);
 
     @SuppressWarnings("NullAway.Init")

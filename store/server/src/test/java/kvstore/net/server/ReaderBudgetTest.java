@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kvstore.base.HeapGauge;
+import kvstore.net.memory.Allowance;
 import org.junit.jupiter.api.Test;
 
 /** Tests the choice of evicted readers, with a budget for three retained memtables. */
@@ -15,7 +16,25 @@ class ReaderBudgetTest {
     private final HeapGauge retained = new HeapGauge();
     private final List<String> evicted = new ArrayList<>();
     private long nowNanos;
-    private final ReaderBudget budget = new ReaderBudget(3_500, retained, Runnable::run, () -> nowNanos);
+    private final Allowance connections = new Allowance(2_000);
+    private final ReaderBudget budget = new ReaderBudget(3_500, connections, retained, Runnable::run, () -> nowNanos);
+
+    ReaderBudgetTest() {
+        connections.add(connections.limit());
+    }
+
+    @Test
+    void readersKeepWhatTheConnectionsLeaveUntilThoseNeedIt() {
+        connections.add(-connections.limit());
+        retainMemtables("client", "a", "b", "c", "d", "e");
+
+        budget.check();
+        assertThat(evicted).isEmpty();
+
+        assertThat(connections.tryTake(connections.limit())).isTrue();
+        budget.check();
+        assertThat(evicted).containsExactly("a", "b");
+    }
 
     @Test
     void readersWithinTheBudgetStayOpen() {
