@@ -107,7 +107,8 @@ class MemoryBudgetIT {
             List<Callable<Boolean>> clients = new ArrayList<>();
             for (int i = random.nextInt(24, 48); i > 0; i--) {
                 int process = random.nextInt(processes.size());
-                RandomClient client = new RandomClient("own" + i + ":", new Random(random.nextLong()), maxValueBytes);
+                RandomClient client = new RandomClient(
+                        "own" + i + ":", new Random(random.nextLong()), maxValueBytes, processes.size() > 1);
                 clients.add(() -> {
                     client.run(grpcPorts.get(process), redisPorts.get(process), Sample.of(12, 60));
                     return true;

@@ -40,12 +40,14 @@ final class RandomClient {
     private final String prefix;
     private final Random random;
     private final int maxValueBytes;
+    private final boolean isCluster;
     private final Map<String, byte[]> model = new HashMap<>();
 
-    RandomClient(String prefix, Random random, int maxValueBytes) {
+    RandomClient(String prefix, Random random, int maxValueBytes, boolean isCluster) {
         this.prefix = prefix;
         this.random = random;
         this.maxValueBytes = maxValueBytes;
+        this.isCluster = isCluster;
     }
 
     /** A request may wait behind those of all other clients. */
@@ -168,21 +170,27 @@ final class RandomClient {
         assertThat(values.stream().map(CompletableFuture::join).toList()).isEqualTo(digests(keys));
     }
 
-    /** A watch starts with the current entries, and starts over if the server needs their memory. */
+    /**
+     * A watch starts with the current entries, and starts over if the server needs their memory. A follower starts from
+     * its own replica, so the latest writes may follow as events.
+     */
     private void watchOwnKeys(KvClient grpc) throws IOException, InterruptedException {
+        Map<String, String> expected = new HashMap<>();
+        model.forEach((key, value) -> expected.put(key, digest(value)));
         Map<String, String> entries = new HashMap<>();
         try (Watch watch = grpc.watch(WatchQuery.prefix(bytes(prefix)))) {
-            for (boolean isReady = false; !isReady; ) {
-                WatchNews news = watch.next();
+            for (boolean isReady = false; !isReady || (isCluster && !entries.equals(expected)); ) {
+                WatchNews news = watch.next(Duration.ofMinutes(5))
+                        .orElseThrow(() -> new AssertionError("the watch has " + entries + ", not " + expected));
                 if (news.isReset()) {
                     entries.clear();
+                    isReady = false;
                 }
                 news.events().forEach(event -> entries.put(new String(event.key(), US_ASCII), digest(event.value())));
-                isReady = news.isReady();
+                isReady |= news.isReady();
             }
         }
-        assertThat(entries).hasSameSizeAs(model);
-        model.forEach((key, value) -> assertThat(entries).containsEntry(key, digest(value)));
+        assertThat(entries).isEqualTo(expected);
     }
 
     private void scan(KvClient grpc) throws IOException {
