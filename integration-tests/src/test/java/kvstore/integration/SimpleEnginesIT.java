@@ -49,6 +49,7 @@ import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Reply;
 import kvstore.simple.server.ServerEngine;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -248,6 +249,43 @@ class SimpleEnginesIT {
                 }
             }
             assertThatThrownBy(() -> snapshot.get(bytes("a"))).isInstanceOf(IllegalStateException.class);
+        }
+    }
+
+    @Test
+    void powerCutWhileALogIsSealedWithoutHardLinksLosesNothing() throws IOException {
+        ForwardingDisk copying = new ForwardingDisk(disk) {
+            @Override
+            public void link(Path existing, Path link) throws IOException {
+                copy(existing, link);
+            }
+        };
+        int acknowledged;
+        try (KeyValueStore store = new SimpleLsmEngine().open(DATA, options.withDisk(copying))) {
+            store.put(bytes("a"), bytes("1"));
+            acknowledged = disk.operationCount();
+            store.flush();
+        }
+
+        for (int cut = acknowledged; cut <= disk.operationCount(); cut++) {
+            for (CrashState crash : disk.history().statesAfter(cut, 2)) {
+                try (KeyValueStore store = new SimpleLsmEngine().open(DATA, options.withDisk(crash.disk()))) {
+                    assertThat(store.get(bytes("a"))).as(crash.describe()).isEqualTo(bytes("1"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void failedBackgroundFlushIsReportedBeforeTheNextWrite() throws Exception {
+        try (KeyValueStore store = new SimpleLsmEngine().open(DATA, options.withMemtableBytes(4096))) {
+            disk.inject(Fault.at(1).onFile(FileNames.temporary(FileNames.table(0))));
+            store.put(bytes("a"), new byte[5000]);
+            store.put(bytes("b"), bytes("2"));
+
+            Eventually.isTrue(() -> store.stats().value("writes_stopped").orElseThrow() == 1);
+            assertThatThrownBy(() -> store.put(bytes("c"), bytes("3"))).hasMessageContaining("the flush failed");
+            assertThat(store.get(bytes("a"))).hasSize(5000);
         }
     }
 

@@ -284,9 +284,7 @@ public final class StoreFlags {
     }
 
     public StoreOptions storeOptions() {
-        boolean isSimple = mine
-                || (engine != null
-                        && Engines.find(engine).filter(Engines::isSimple).isPresent());
+        boolean isSimple = selectsSimpleEngine();
         StoreOptions options = tuning.applyTo(StoreOptions.defaults().withDurability(durabilityOr("sync")), isSimple);
         for (String setting : engineSettings) {
             StorageEngine chosen = engineOfNewStore();
@@ -297,6 +295,19 @@ public final class StoreFlags {
             options = EngineSettings.with(options, chosen, setting);
         }
         return options;
+    }
+
+    /** Without {@code --engine}, the store's own engine decides which algorithms the tuning flags may name. */
+    private boolean selectsSimpleEngine() {
+        Optional<String> name = Optional.ofNullable(engine);
+        if (!mine && engine == null && (tuning.compression != null || tuning.compaction != null)) {
+            try {
+                name = DataDirectory.engineOf(Path.of(directory()), RealDisk.instance());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return mine || name.flatMap(Engines::find).filter(Engines::isSimple).isPresent();
     }
 
     /** Returns the durability mode from the flag, the environment, or the given default. */

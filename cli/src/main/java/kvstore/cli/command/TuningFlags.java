@@ -44,7 +44,7 @@ public final class TuningFlags {
             paramLabel = "NAME",
             completionCandidates = CompressionNames.class,
             description = "leveled: compression of new tables: none, lz4 or zstd. Default lz4, or KV_COMPRESSION."
-                    + " With -e week3: none or deflate.")
+                    + " week3: none or deflate.")
     @Nullable
     public String compression;
 
@@ -54,7 +54,7 @@ public final class TuningFlags {
             paramLabel = "NAME",
             completionCandidates = CompactionNames.class,
             description = "leveled: compaction strategy: leveled or tiered. Default leveled, or KV_COMPACTION."
-                    + " With -e week3: also none.")
+                    + " week3: also none.")
     @Nullable
     public String compaction;
 

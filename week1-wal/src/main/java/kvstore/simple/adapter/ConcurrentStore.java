@@ -14,6 +14,9 @@ public interface ConcurrentStore extends SimpleStore {
     /** Returns whether a flush or a compaction is pending or running. */
     boolean isBusy();
 
+    /** Returns whether background work has failed, so that the next write will. */
+    boolean hasFailed();
+
     /** Reads all entries at once, because an iterator cannot release its view. Long scans use {@link #view}. */
     @Override
     default EntryIterator scan(byte[] from) throws IOException {

@@ -165,7 +165,7 @@ public final class ManagedStore implements Closeable {
     }
 
     boolean hasFailed() {
-        return firstFailure != null;
+        return firstFailure != null || (store instanceof ConcurrentStore concurrent && concurrent.hasFailed());
     }
 
     void checkOpen() {

@@ -132,8 +132,13 @@ final class StoreAdapter implements KeyValueStore {
     public byte @Nullable [] get(byte[] key) throws IOException {
         store.checkOpen();
         Limits.checkKey(key);
-        byte[] value = concurrent != null ? concurrent.get(key) : getUnderLock(key);
-        return value == null ? null : value.clone();
+        try {
+            byte[] value = concurrent != null ? concurrent.get(key) : getUnderLock(key);
+            return value == null ? null : value.clone();
+        } catch (IOException e) {
+            store.checkOpen(); // a concurrent close may have closed the file
+            throw e;
+        }
     }
 
     private synchronized byte @Nullable [] getUnderLock(byte[] key) throws IOException {

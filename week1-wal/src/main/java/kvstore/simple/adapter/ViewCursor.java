@@ -55,6 +55,7 @@ final class ViewCursor implements Cursor {
             current = entries.next();
             return current != null;
         } catch (IOException e) {
+            store.checkOpen(); // a concurrent close may have closed the file
             entries = () -> {
                 throw e;
             }; // a retry would skip the unreadable entries

@@ -173,6 +173,11 @@ public final class BackgroundLsm implements ConcurrentStore {
     }
 
     @Override
+    public boolean hasFailed() {
+        return flushTask.hasFailed();
+    }
+
+    @Override
     public StorePicture describe() {
         LogPart part = log.describe();
         View current = view;

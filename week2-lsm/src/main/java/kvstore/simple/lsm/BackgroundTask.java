@@ -63,8 +63,16 @@ public final class BackgroundTask implements Closeable {
         Throwable cause = failure;
         if (cause != null) {
             isFailureReported = true;
-            throw new IOException("the " + name + " failed: " + cause.getMessage(), cause);
+            switch (cause) {
+                case RuntimeException bug -> throw bug;
+                case Error error -> throw error;
+                default -> throw new IOException("the " + name + " failed: " + cause.getMessage(), cause);
+            }
         }
+    }
+
+    public boolean hasFailed() {
+        return failure != null;
     }
 
     public boolean isBusy() {

@@ -27,8 +27,9 @@ final class SealedLogs {
     void seal(WriteAheadLog log) throws IOException {
         directory.allowCourseLayout();
         String name = FileNames.sealedLog(log.describe().number());
-        directory.disk().link(directory.file(FileNames.LOG), directory.file(name));
-        directory.disk().forceDirectory(directory.path());
+        // A file system without hard links gets a copy, which a crash must not leave incomplete under that name.
+        directory.disk().link(directory.file(FileNames.LOG), directory.file(FileNames.temporary(name)));
+        directory.rename(FileNames.temporary(name), name);
     }
 
     /** Passes every operation of the sealed logs to {@code apply}, oldest first. */

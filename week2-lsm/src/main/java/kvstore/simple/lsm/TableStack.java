@@ -43,6 +43,7 @@ final class TableStack implements Tables {
     /** Returns the key's newest entry, which may be a tombstone, or {@code null} if there is none. */
     @Override
     public @Nullable KeyValue get(byte[] key) throws IOException {
+        List<SSTable> tables = List.copyOf(this.tables); // from chapter 5 on, a flush may add a table meanwhile
         // exercise week2/simple-stack
         for (SSTable table : tables) {
             KeyValue entry = table.get(key);
