@@ -284,7 +284,11 @@ public final class StoreFlags {
     }
 
     public StoreOptions storeOptions() {
-        boolean isSimple = selectsSimpleEngine();
+        return storeOptions(selectsSimpleEngine());
+    }
+
+    /** @param isSimple whether the options are meant for a week's engine */
+    public StoreOptions storeOptions(boolean isSimple) {
         StoreOptions options = tuning.applyTo(StoreOptions.defaults().withDurability(durabilityOr("sync")), isSimple);
         for (String setting : engineSettings) {
             StorageEngine chosen = engineOfNewStore();

@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import kvstore.CompactionStrategy;
 import kvstore.Compression;
 import kvstore.StorageEngine;
@@ -86,16 +87,22 @@ public final class TuningFlags {
     /**
      * Returns the given options with the values of the flags or their environment variables.
      *
-     * @param isSimple whether the flags are meant for a week's engine, which has other algorithms
+     * @param isSimple whether the flags may name the algorithms of the weeks' engines
      */
     StoreOptions applyTo(StoreOptions defaults, boolean isSimple) {
         StoreOptions options = defaults.withMemtableBytes(memtableBytes())
                 .withBlockCacheBytes(
                         cacheBytesOr(String.valueOf(Math.min(defaults.blockCacheBytes(), maxDefaultCacheBytes))));
         options = EngineSettings.withCompression(
-                options, isSimple && compression != null, environment.setting(compression, "KV_COMPRESSION", "lz4"));
+                options, isSimple && isOutside(new CompressionNames(), compression), environment.setting(compression, "KV_COMPRESSION", "lz4"));
         return EngineSettings.withCompaction(
-                options, isSimple && compaction != null, environment.setting(compaction, "KV_COMPACTION", "leveled"));
+                options, isSimple && isOutside(new CompactionNames(), compaction), environment.setting(compaction, "KV_COMPACTION", "leveled"));
+    }
+
+    /** A production value is always parsed as one; {@link #requireSettingsOf} refuses it if the engine lacks it. */
+    private static boolean isOutside(Iterable<String> productionNames, @Nullable String given) {
+        return given != null
+                && StreamSupport.stream(productionNames.spliterator(), false).noneMatch(given::equalsIgnoreCase);
     }
 
     /**

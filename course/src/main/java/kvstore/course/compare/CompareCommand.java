@@ -204,8 +204,9 @@ public final class CompareCommand extends Subcommand {
         StudentCode code = context.flags().mine ? new StudentCode(context.environment()) : null;
         int defaultSize = steps && isWeek1(code) ? SYNCED_SIZE : LoadFlags.DEFAULT_SIZE;
         LoadSettings load = work.load(context, defaultSize, place.path().resolve(Comparison.DATA_FILE));
+        boolean hasWeek3 = names().isEmpty() || names().stream().anyMatch(name -> name.contains("week3"));
         StoreOptions options = context.flags()
-                .storeOptions()
+                .storeOptions(hasWeek3)
                 .withDurability(context.flags().durabilityOr("os"))
                 .withMemtableBytes(context.flags().tuning.memtableBytesOr(String.valueOf(load.defaultMemtableBytes())));
         Lineup lineup =
