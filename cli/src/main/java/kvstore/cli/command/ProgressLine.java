@@ -18,7 +18,10 @@ final class ProgressLine implements ProgressBarConsumer {
     private final int columns = columns();
 
     /** Whether the cursor is at the end of a bar. */
-    private volatile boolean isShown;
+    private boolean isShown;
+
+    /** The library's thread may still be rendering a bar when the command closes it. */
+    private boolean closed;
 
     ProgressLine(PrintStream err) {
         this.err = err;
@@ -40,21 +43,22 @@ final class ProgressLine implements ProgressBarConsumer {
     }
 
     @Override
-    public void accept(String bar) {
-        isShown = !ProcessState.isBackgroundJob();
+    public synchronized void accept(String bar) {
+        isShown = !closed && !ProcessState.isBackgroundJob();
         if (isShown) {
             err.print("\r" + bar);
         }
     }
 
     @Override
-    public void clear() {
+    public synchronized void clear() {
         accept(" ".repeat(getMaxRenderedLength()) + "\r");
         isShown = false;
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         if (isShown) {
             err.println();
         }

@@ -155,7 +155,8 @@ class SafeOutputTest {
                         .replace("DIR", directory.toString())
                         .split(" "));
 
-        String screen = shown.output() + shown.errors();
+        // Only the carriage return that begins a progress bar is the program's own.
+        String screen = shown.output() + shown.errors().replaceAll("\r(?=(ex|im)port )", "");
         assertThat(screen).isNotEmpty().doesNotContainPattern("[\\p{Cc}\\p{Cf}&&[^\\n\\t]]");
     }
 }
