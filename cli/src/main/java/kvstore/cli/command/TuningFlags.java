@@ -94,9 +94,13 @@ public final class TuningFlags {
                 .withBlockCacheBytes(
                         cacheBytesOr(String.valueOf(Math.min(defaults.blockCacheBytes(), maxDefaultCacheBytes))));
         options = EngineSettings.withCompression(
-                options, isSimple && isOutside(new CompressionNames(), compression), environment.setting(compression, "KV_COMPRESSION", "lz4"));
+                options,
+                isSimple && isOutside(new CompressionNames(), compression),
+                environment.setting(compression, "KV_COMPRESSION", "lz4"));
         return EngineSettings.withCompaction(
-                options, isSimple && isOutside(new CompactionNames(), compaction), environment.setting(compaction, "KV_COMPACTION", "leveled"));
+                options,
+                isSimple && isOutside(new CompactionNames(), compaction),
+                environment.setting(compaction, "KV_COMPACTION", "leveled"));
     }
 
     /** A production value is always parsed as one; {@link #requireSettingsOf} refuses it if the engine lacks it. */

@@ -167,8 +167,9 @@ final class LoadFlags {
     private static long count(String text) {
         Matcher count = COUNT.matcher(text);
         if (!count.matches()) {
+            String wanted = text.matches("[0-9]+") ? "a smaller number" : "a whole number, such as 500, 10k or 1M";
             throw new IllegalArgumentException(
-                    "--num takes a whole number, such as 500, 10k or 1M, not '" + text + "'");
+                    "--num takes " + wanted + ", not '" + text + "' (see kv compare --help)");
         }
         return Long.parseLong(count.group(1))
                 * switch (count.group(2)) {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.docs.WorkedExample;
 import kvstore.io.sim.SimulatedDisk;
@@ -159,7 +158,7 @@ class LeveledExamplesTest {
     void tieredPolicyMakesTheShownMerges() throws Exception {
         WorkedExample example = WorkedExample.of("simple-tiered");
         Random random = new Random(1);
-        try (LeveledTables tiered = new LeveledTables(directory, 1 << 20, StoreOptions.defaults(), Runnable::run)) {
+        try (LeveledTables tiered = new LeveledTables(directory, 1 << 20, Settings.DEFAULTS, Runnable::run)) {
             for (int flush = 1; flush <= 8; flush++) {
                 byte[] value = new byte[10_000];
                 random.nextBytes(value);
@@ -197,7 +196,7 @@ class LeveledExamplesTest {
     }
 
     private LeveledTables newTables() {
-        return new LeveledTables(directory, TABLE_BYTES, StoreOptions.defaults(), Runnable::run);
+        return new LeveledTables(directory, TABLE_BYTES, Settings.DEFAULTS, Runnable::run);
     }
 
     private CompactionPlan planAfterThreeFlushes() throws IOException {

@@ -88,7 +88,9 @@ class Week3TablesTest {
     void existingStoreTakesTheValuesOfItsOwnEngine() {
         run.input("PUT ant 1\n").kv();
 
-        assertThat(run.kv("--compression", "deflate", "--compaction", "none", "put", "bee", "2")).as(run::errors).isZero();
+        assertThat(run.kv("--compression", "deflate", "--compaction", "none", "put", "bee", "2"))
+                .as(run::errors)
+                .isZero();
         assertThat(run.kv("--compression", "lz4", "put", "bee", "3")).isEqualTo(2);
         assertThat(run.errors()).contains("only none, deflate");
     }

@@ -1,7 +1,7 @@
 package kvstore.simple.adapter;
 
 import java.io.IOException;
-import kvstore.KeyRange;
+import java.util.function.Predicate;
 import kvstore.simple.EntryIterator;
 
 /**
@@ -9,7 +9,8 @@ import kvstore.simple.EntryIterator;
  * may call {@link #get}, {@link #view} and {@link #isBusy} beside them.
  */
 public interface ConcurrentStore extends SimpleStore {
-    ReadView view(KeyRange range);
+    /** @param inRange accepts all keys that the caller will read, so that the view need not preserve the others */
+    ReadView view(Predicate<byte[]> inRange);
 
     /** Returns whether a flush or a compaction is pending or running. */
     boolean isBusy();
@@ -20,7 +21,7 @@ public interface ConcurrentStore extends SimpleStore {
     /** Reads all entries at once, because an iterator cannot release its view. Long scans use {@link #view}. */
     @Override
     default EntryIterator scan(byte[] from) throws IOException {
-        try (ReadView view = view(KeyRange.all())) {
+        try (ReadView view = view(_ -> true)) {
             return EntryIterator.of(view.scan(from).toList());
         }
     }

@@ -35,9 +35,9 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
         return factory.newStore(directory, log, memtableBytes);
     }
 
-    @Override
-    public StoreFactory with(StoreOptions options) {
-        return factory.with(options);
+    /** Returns a factory whose stores follow these options. The engine's own factory starts no thread. */
+    protected StoreFactory factoryFor(StoreOptions options) {
+        return factory;
     }
 
     @Override
@@ -75,7 +75,7 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
         DataDirectory directory =
                 GuardedDirectory.open(path, name(), options.disk(), empty -> ManagedStore.create(this, empty));
         return new StoreAdapter(
-                new ManagedStore(with(options), directory, options.memtableBytes(), options.durability()));
+                new ManagedStore(factoryFor(options), directory, options.memtableBytes(), options.durability()));
     }
 
     @Override

@@ -164,7 +164,7 @@ final class StoreAdapter implements KeyValueStore {
 
     private ReadView view(KeyRange range) {
         store.checkOpen();
-        return concurrent != null ? concurrent.view(range) : lockedViews.open(range);
+        return concurrent != null ? concurrent.view(range::contains) : lockedViews.open(range);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package kvstore.simple.adapter;
 
 import java.io.IOException;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.simple.log.WriteAheadLog;
 
@@ -12,11 +11,6 @@ public interface StoreFactory {
 
     /** Creates the store's objects, without opening or changing a file. The store closes the log. */
     SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes) throws IOException;
-
-    /** Returns a factory whose stores follow these options. Without them, a store starts no thread. */
-    default StoreFactory with(StoreOptions options) {
-        return this;
-    }
 
     /** Creates the files that a new store needs besides its log. An attempt before a crash may have left them. */
     default void createFiles(DataDirectory directory) throws IOException {}

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import kvstore.KeyRange;
+import java.util.function.Predicate;
 import kvstore.directory.DataDirectory;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
@@ -119,10 +119,10 @@ public final class BackgroundLsm implements ConcurrentStore {
     }
 
     @Override
-    public ReadView view(KeyRange range) {
+    public ReadView view(Predicate<byte[]> inRange) {
         while (true) {
             View current = view;
-            Pinned pinned = new Pinned(current.active().snapshot(range), current.frozen(), tables.pin());
+            Pinned pinned = new Pinned(current.active().snapshot(inRange), current.frozen(), tables.pin());
             if (current.equals(view)) {
                 return pinned;
             }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
-import kvstore.KeyRange;
+import java.util.function.Predicate;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
@@ -78,25 +78,25 @@ final class SharedMemTable {
         return table.scan(from);
     }
 
-    synchronized Snapshot snapshot(KeyRange range) {
-        Snapshot snapshot = new Snapshot(range);
+    synchronized Snapshot snapshot(Predicate<byte[]> inRange) {
+        Snapshot snapshot = new Snapshot(inRange);
         snapshots.add(snapshot);
         return snapshot;
     }
 
     /** A range of the memtable at one instant. It copies nothing, but remembers each entry that a write replaces. */
     final class Snapshot implements AutoCloseable {
-        private final KeyRange range;
+        private final Predicate<byte[]> inRange;
 
         /** For each key that was written since: its entry at that instant, or empty if it had none. */
         private final Map<byte[], Optional<KeyValue>> earlier = new TreeMap<>(Bytes::compare);
 
-        private Snapshot(KeyRange range) {
-            this.range = range;
+        private Snapshot(Predicate<byte[]> inRange) {
+            this.inRange = inRange;
         }
 
         private void preserve(byte[] key) {
-            if (range.contains(key)) {
+            if (inRange.test(key)) {
                 earlier.computeIfAbsent(key, _ -> Optional.ofNullable(table.get(key)));
             }
         }

@@ -2,7 +2,6 @@ package kvstore.simple.lsm;
 
 import java.io.IOException;
 import java.util.concurrent.Executor;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.simple.adapter.SimpleStore;
 import kvstore.simple.adapter.StoreFactory;
@@ -25,11 +24,6 @@ public final class SimpleLsmFactory implements StoreFactory {
     @Override
     public String name() {
         return "simple-lsm";
-    }
-
-    @Override
-    public StoreFactory with(StoreOptions options) {
-        return new SimpleLsmFactory(options.hasBackgroundWork() ? BackgroundTask.THREADS : null);
     }
 
     @Override

@@ -7,7 +7,6 @@ import static kvstore.simple.check.Fixtures.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import kvstore.KeyRange;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
@@ -59,7 +58,7 @@ class SimpleViewTest {
     void openScanIgnoresLaterWritesAndFlushes() throws IOException {
         SteppedTree tree = new SteppedTree(new SimulatedDisk());
         tree.write(put("a", "1"), put("c", "2"), put("e", "3"));
-        try (ReadView view = tree.store.view(KeyRange.all())) {
+        try (ReadView view = tree.store.view(_ -> true)) {
             EntryIterator earlier = view.scan(Bytes.EMPTY);
             tree.write(put("e", "new"), put("b", "new"), tombstone("c"), put("f", "new"));
             tree.store.flush();

@@ -15,11 +15,11 @@ public final class OwnLeveled {
      */
     public static SimpleStore create(Disk disk, Path directory, long memtableBytes) {
         // exercise week3/own-leveled
-        var options = kvstore.StoreOptions.defaults()
-                .withCompaction(kvstore.CompactionStrategy.TIERED)
-                .withBlockCacheBytes(0);
+        var settings = kvstore.simple.leveled.Settings.DEFAULTS
+                .withCompaction(kvstore.simple.leveled.Settings.Compaction.TIERED)
+                .withCacheBytes(0);
         return new kvstore.simple.adapter.GuidedStore(
-                new kvstore.simple.leveled.SimpleLeveledFactory(options, null), disk, directory, memtableBytes);
+                new kvstore.simple.leveled.SimpleLeveledFactory(settings, null), disk, directory, memtableBytes);
         // exercise ends
     }
 }

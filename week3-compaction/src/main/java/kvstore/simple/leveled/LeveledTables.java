@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
@@ -34,7 +33,7 @@ final class LeveledTables implements Tables {
     static final int MAX_LEVEL_0_TABLES = 12;
 
     private final DataDirectory directory;
-    private final StoreOptions options;
+    private final Settings settings;
 
     /** The total {@link KeyValue#size} at which a compaction ends an output table. */
     private final long tableBytes;
@@ -53,11 +52,11 @@ final class LeveledTables implements Tables {
     private long mergeStart = Long.MAX_VALUE;
 
     /** @param executor runs the compactions, and deletes tables after their last reader */
-    LeveledTables(DataDirectory directory, long tableBytes, StoreOptions options, Executor executor) {
+    LeveledTables(DataDirectory directory, long tableBytes, Settings settings, Executor executor) {
         this.directory = directory;
-        this.options = options;
+        this.settings = settings;
         this.tableBytes = tableBytes;
-        this.files = new TableFiles(directory, options);
+        this.files = new TableFiles(directory, settings);
         this.compaction = new BackgroundTask("compaction", executor, this::runPolicy);
         this.cleanup = new BackgroundTask("deletion of a table", executor, this::deleteObsolete);
     }
@@ -77,11 +76,10 @@ final class LeveledTables implements Tables {
     }
 
     private void runPolicy() throws IOException {
-        if (options.isCompacting()) {
-            switch (options.compaction()) {
-                case LEVELED -> compactWhileNeeded();
-                case TIERED -> CompactionPolicy.afterFlush(this, tableBytes);
-            }
+        switch (settings.compaction()) {
+            case NONE -> {}
+            case LEVELED -> compactWhileNeeded();
+            case TIERED -> CompactionPolicy.afterFlush(this, tableBytes);
         }
     }
 

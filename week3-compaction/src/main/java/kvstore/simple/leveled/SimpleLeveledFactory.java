@@ -3,28 +3,26 @@ package kvstore.simple.leveled;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.simple.adapter.SimpleStore;
 import kvstore.simple.adapter.StoreFactory;
 import kvstore.simple.log.WriteAheadLog;
-import kvstore.simple.lsm.BackgroundTask;
 import kvstore.simple.lsm.Trees;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles an LSM tree with levels. */
 public final class SimpleLeveledFactory implements StoreFactory {
-    private final StoreOptions options;
+    private final Settings settings;
     private final @Nullable Executor executor;
 
     public SimpleLeveledFactory() {
-        this(StoreOptions.defaults(), null);
+        this(Settings.DEFAULTS, null);
     }
 
     /** @param executor runs the flushes and compactions; if it is {@code null}, the writer does */
-    public SimpleLeveledFactory(StoreOptions options, @Nullable Executor executor) {
-        this.options = options;
+    public SimpleLeveledFactory(Settings settings, @Nullable Executor executor) {
+        this.settings = settings;
         this.executor = executor;
     }
 
@@ -34,16 +32,11 @@ public final class SimpleLeveledFactory implements StoreFactory {
     }
 
     @Override
-    public StoreFactory with(StoreOptions other) {
-        return new SimpleLeveledFactory(other, other.hasBackgroundWork() ? BackgroundTask.THREADS : null);
-    }
-
-    @Override
     public SimpleStore newStore(DataDirectory directory, WriteAheadLog log, long memtableBytes) throws IOException {
         return Trees.create(
                 directory,
                 log,
-                background -> new LeveledTables(directory, memtableBytes, options, background),
+                background -> new LeveledTables(directory, memtableBytes, settings, background),
                 memtableBytes,
                 executor);
     }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.ForwardingDisk;
@@ -60,7 +59,7 @@ class BackgroundCompactionTest {
             }
         };
         directory = DataDirectory.open(DATA, "test", hooked, _ -> {});
-        tables = new LeveledTables(directory, 1000, StoreOptions.defaults(), pending::add);
+        tables = new LeveledTables(directory, 1000, Settings.DEFAULTS, pending::add);
     }
 
     @Test
@@ -74,7 +73,7 @@ class BackgroundCompactionTest {
         for (int cut = flushedAt; cut <= disk.operationCount(); cut++) {
             for (CrashState crash : disk.history().statesAfter(cut, 2)) {
                 try (Tables recovered =
-                        new LeveledTables(directory(crash.disk()), 1000, StoreOptions.defaults(), Runnable::run)) {
+                        new LeveledTables(directory(crash.disk()), 1000, Settings.DEFAULTS, Runnable::run)) {
                     recovered.recover();
 
                     assertThat(new MergeIterator(recovered.scans(Bytes.EMPTY)).toList())

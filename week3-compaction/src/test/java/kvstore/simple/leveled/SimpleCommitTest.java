@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import kvstore.CorruptionException;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.sim.Fault;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class SimpleCommitTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final DataDirectory directory = directory(disk);
-    private final LeveledTables tables = new LeveledTables(directory, 4096, StoreOptions.defaults(), Runnable::run);
+    private final LeveledTables tables = new LeveledTables(directory, 4096, Settings.DEFAULTS, Runnable::run);
 
     @Test
     void flushedTablesAreListedOnLevel0() throws IOException {

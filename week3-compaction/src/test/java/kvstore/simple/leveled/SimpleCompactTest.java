@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.Setting;
@@ -29,8 +28,7 @@ class SimpleCompactTest {
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final DataDirectory directory = directory(disk);
-    private final LeveledTables tables =
-            new LeveledTables(directory, TABLE_BYTES, StoreOptions.defaults(), Runnable::run);
+    private final LeveledTables tables = new LeveledTables(directory, TABLE_BYTES, Settings.DEFAULTS, Runnable::run);
 
     @Test
     void tombstonesAreDroppedOnlyIfThePlanAllowsIt() throws IOException {

@@ -1,7 +1,6 @@
 package kvstore.simple.leveled;
 
 import java.io.IOException;
-import kvstore.StoreOptions;
 import kvstore.repeat.Setting;
 import kvstore.simple.check.StoreContract;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ class SimpleLeveledCrashTest {
 
     @Test
     void powerCutWithPendingBackgroundWorkLosesNothing() throws IOException {
-        StoreContract.of(new SimpleLeveledFactory(StoreOptions.defaults(), _ -> {}), Setting.seed())
+        StoreContract.of(new SimpleLeveledFactory(Settings.DEFAULTS, _ -> {}), Setting.seed())
                 .checkPowerCuts();
     }
 }

@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import kvstore.CompactionStrategy;
 import kvstore.Durability;
-import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.Budget;
 import kvstore.repeat.Setting;
@@ -28,7 +26,7 @@ class WriteBudgetTest {
     private static final int MAX_SEARCHED_TABLES = 10;
 
     private static final SimpleLeveledFactory TIERED =
-            new SimpleLeveledFactory(StoreOptions.defaults().withCompaction(CompactionStrategy.TIERED), null);
+            new SimpleLeveledFactory(Settings.DEFAULTS.withCompaction(Settings.Compaction.TIERED), null);
 
     private final StoreContract check = StoreContract.of(TIERED, Setting.seed());
 

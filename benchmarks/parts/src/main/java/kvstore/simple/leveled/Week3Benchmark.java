@@ -1,7 +1,6 @@
 package kvstore.simple.leveled;
 
 import java.io.IOException;
-import kvstore.StoreOptions;
 import kvstore.bench.parts.WeekData;
 import kvstore.bench.parts.WeekData.Scratch;
 import kvstore.simple.EntryIterator;
@@ -42,9 +41,9 @@ public class Week3Benchmark {
         compressed = Block.compress(Block.encode(few.sorted()));
         block = new Block(Block.decompress(compressed));
         scratch = Scratch.create();
-        withCache = new TableFiles(scratch.directory(), StoreOptions.defaults().withBlockCacheBytes(64 << 20));
+        withCache = new TableFiles(scratch.directory(), Settings.DEFAULTS.withCacheBytes(64 << 20));
         withoutCache =
-                new TableFiles(scratch.directory(), StoreOptions.defaults().withBlockCacheBytes(0));
+                new TableFiles(scratch.directory(), Settings.DEFAULTS.withCacheBytes(0));
         cached = withCache.create(LEVEL, EntryIterator.of(many.sorted()));
         uncached = withoutCache.open(cached.number(), LEVEL);
         few.requireAllIn("the block", block::get);
