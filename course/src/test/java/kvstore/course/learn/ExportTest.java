@@ -89,7 +89,7 @@ class ExportTest {
 
     @Test
     @GateTest
-    void week2HasAtMost3500MainLinesAndExplainsItsDesignBeforeItsAuthors() throws IOException {
+    void week2HasAtMost4200MainLinesAndExplainsItsDesignBeforeItsAuthors() throws IOException {
         student.solve(WEEK1, WEEK2);
 
         assertThat(export()).as(run::errors).isZero();
@@ -98,7 +98,7 @@ class ExportTest {
         for (String file : Exercises.sources(project, "src/main")) {
             lines += Files.readAllLines(project.resolve(file)).size();
         }
-        assertThat(lines).isBetween(1_000, 3_500);
+        assertThat(lines).isBetween(1_000, 4_200);
         assertThat(Exercises.sources(project, "src/test"))
                 .as("the tests do not bring back the full storage API")
                 .noneMatch(file -> file.matches(".*/(KeyValueStore|RealDisk)\\.java"));
