@@ -25,13 +25,13 @@ final class StoreServiceRules {
     /** The other default methods that a wrapper inherits on purpose. */
     private static final Map<String, List<String>> INHERITED = Map.of(
             // This is already the view for one caller. Like the next three, it wraps only cluster nodes, which serve
-            // all keys. They receive a flush as a write.
+            // all keys. It receives a flush as a write.
             "CallerIdentityService",
             List.of("as", "asShard", "clear"),
             "AuthorizedService",
-            List.of("asShard", "clear"),
+            List.of("asShard"),
             "Measured",
-            List.of("asShard", "clear"),
+            List.of("asShard"),
             "RetryingService",
             List.of("asShard"),
             // The wrapped local store has no shards or per-caller views. All snapshots must pass the check in

@@ -8,6 +8,7 @@ import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
 import kvstore.WriteBatch;
+import kvstore.files.ObservedDisk;
 import kvstore.lab.Promise;
 
 /** Asks how many gets of absent keys a Bloom filter lets through to the disk. */
@@ -46,7 +47,7 @@ final class FilterQuestion implements QuestionKind {
 
     private static Observation run(int bits, String run) throws IOException {
         EngineFixture trial = EngineFixture.of(EngineFixture.WEEK3, Durability.OS);
-        ReadCounter disk = new ReadCounter(trial.disk());
+        ObservedDisk disk = new ObservedDisk(trial.disk());
         StoreOptions options = trial.options()
                 .withDisk(disk)
                 .withBlockCacheBytes(0)
@@ -60,9 +61,9 @@ final class FilterQuestion implements QuestionKind {
             store.flush();
             int through = 0;
             for (int i = 0; i < KEYS; i++) {
-                long before = disk.reads();
+                long before = disk.counts().reads();
                 store.get(EngineFixture.bytes(i * STRIDE % KEYS + "-" + run + "-absent"));
-                through += disk.reads() > before ? 1 : 0;
+                through += disk.counts().reads() > before ? 1 : 0;
             }
             return new Observation(
                     COUNTS.of(through), List.of(through + " of " + KEYS + " gets have read from the disk"));

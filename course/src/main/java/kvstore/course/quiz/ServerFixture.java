@@ -10,12 +10,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
+import kvstore.net.link.Sockets;
+import kvstore.net.link.Timeouts;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Resp;
@@ -40,7 +41,7 @@ final class ServerFixture implements Closeable {
      * @return each reply as readable text
      */
     List<String> exchange(String bytes, int replies) throws IOException {
-        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+        try (Socket client = Sockets.connect(Sockets.loopback(server.port()), Timeouts.CONNECT)) {
             client.setSoTimeout(TIMEOUT_MILLIS);
             client.getOutputStream().write(bytes.getBytes(UTF_8));
             BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1));

@@ -212,6 +212,21 @@ final class CountingRun {
         }
 
         @Override
+        public List<byte @Nullable []> getAll(List<byte[]> keys) throws IOException {
+            return store.getAll(keys);
+        }
+
+        @Override
+        public long bytesOnDisk(Path directory) throws IOException {
+            return store.bytesOnDisk(directory);
+        }
+
+        @Override
+        public Map<String, Long> stats() {
+            return store.stats();
+        }
+
+        @Override
         public void close() throws IOException {
             store.close();
         }
