@@ -287,7 +287,7 @@ public final class StoreFlags {
         return storeOptions(selectsSimpleEngine());
     }
 
-    /** @param isSimple whether the options are meant for a week's engine */
+    /** Returns the options for a week's engine if {@code isSimple} is set, and otherwise for a production engine. */
     public StoreOptions storeOptions(boolean isSimple) {
         StoreOptions options = tuning.applyTo(StoreOptions.defaults().withDurability(durabilityOr("sync")), isSimple);
         for (String setting : engineSettings) {

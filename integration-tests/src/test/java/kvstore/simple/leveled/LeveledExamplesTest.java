@@ -195,6 +195,18 @@ class LeveledExamplesTest {
         assertThat(cache.get(slots.get('c'))).isNull();
     }
 
+    @Test
+    void scanOfAWholeTableBypassesTheCache() throws Exception {
+        BlockCache cache = new BlockCache(1 << 20);
+        CompressedTableWriter.publish(directory, 0, EntryIterator.of(entries("a=1")), true);
+        try (CompressedTable table = CompressedTable.open(directory, 0, cache)) {
+            assertThat(table.scan(Bytes.EMPTY).toList()).hasSize(1);
+            assertThat(cache.bytes()).isZero();
+            assertThat(table.scan(bytes("a")).toList()).hasSize(1);
+            assertThat(cache.bytes()).isPositive();
+        }
+    }
+
     private LeveledTables newTables() {
         return new LeveledTables(directory, TABLE_BYTES, Settings.DEFAULTS, Runnable::run);
     }

@@ -9,7 +9,7 @@ import kvstore.simple.EntryIterator;
  * may call {@link #get}, {@link #view} and {@link #isBusy} beside them.
  */
 public interface ConcurrentStore extends SimpleStore {
-    /** @param inRange accepts all keys that the caller will read, so that the view need not preserve the others */
+    /** Opens a view that preserves the keys that {@code inRange} accepts. The caller reads no others. */
     ReadView view(Predicate<byte[]> inRange);
 
     /** Returns whether a flush or a compaction is pending or running. */

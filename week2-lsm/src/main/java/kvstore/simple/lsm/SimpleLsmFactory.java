@@ -16,7 +16,7 @@ public final class SimpleLsmFactory implements StoreFactory {
         this(null);
     }
 
-    /** @param executor runs the flushes; if it is {@code null}, the writer does */
+    /** Creates a factory whose stores flush on the executor, or on the writer's thread if that is {@code null}. */
     public SimpleLsmFactory(@Nullable Executor executor) {
         this.executor = executor;
     }

@@ -159,9 +159,9 @@ final class CompressedTable implements TableFile {
         return new Block(isDeflated ? Block.decompress(stored) : stored);
     }
 
-    /** Reads all entries of a block from the disk, into a new list. */
+    /** Decodes all entries of a block into a new list. */
     private List<KeyValue> readBlock(int position) throws IOException {
-        return scanBlock(position, Bytes.EMPTY).toList();
+        return block(position).scan(Bytes.EMPTY).toList();
     }
 
     @Override

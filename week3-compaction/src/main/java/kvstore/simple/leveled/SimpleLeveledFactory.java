@@ -20,7 +20,7 @@ public final class SimpleLeveledFactory implements StoreFactory {
         this(Settings.DEFAULTS, null);
     }
 
-    /** @param executor runs the flushes and compactions; if it is {@code null}, the writer does */
+    /** Creates a factory whose stores flush and compact on the executor, or on the writer's thread without one. */
     public SimpleLeveledFactory(Settings settings, @Nullable Executor executor) {
         this.settings = settings;
         this.executor = executor;

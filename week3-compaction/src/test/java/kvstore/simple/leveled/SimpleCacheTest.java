@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.OperationKind;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.simple.Bytes;
 import org.junit.jupiter.api.Test;
 
 class SimpleCacheTest {
@@ -70,8 +69,6 @@ class SimpleCacheTest {
     void repeatedGetReadsNoFileAndClosingTheTableFreesItsBlocks() throws IOException {
         SimulatedDisk disk = new SimulatedDisk();
         try (TableFile table = TestTree.create(directory(disk), 0, List.of(put("a", "1"), put("b", "2")), cache)) {
-            table.scan(Bytes.EMPTY).toList();
-            assertThat(cache.bytes()).as("after a scan of the whole table").isZero();
             table.get(bytes("a"));
             assertThat(cache.bytes()).as("after a get").isPositive();
             disk.inject(Fault.at(1).on(OperationKind.READ));
