@@ -183,6 +183,13 @@ final class FileUpdates {
             write(name, adapt(name, newer(name)));
         } else if (own.indexOf('\0') >= 0) {
             notUpdated(name, "it is binary, and you have changed it");
+        } else if (hasOnlySignatures(name) && RedesignedClasses.isNewerThan(name, bases.of(name))) {
+            boolean isFinished = !own.contains(Task.NOT_DONE);
+            replace(name, signatures(newer(name), _ -> !isFinished));
+            note(
+                    name,
+                    "has other fields now, so it has " + (isFinished ? "our code" : "new signatures")
+                            + ". Your version is in " + copy.shown(files.backup()) + ".");
         } else {
             String merged = merged(name, name);
             if (!BaseStamp.fits(name) && merged.contains(LineMerge.CONFLICT)) {

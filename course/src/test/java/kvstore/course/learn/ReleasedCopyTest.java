@@ -128,6 +128,28 @@ class ReleasedCopyTest {
         assertCheckPasses(Week.WEEK3);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"WEEK2", "WEEK3"})
+    @LongTest
+    void finishedSignaturesOfVersion09StillPassAndKeepRedesignedClassesInABackup(Week week) throws IOException {
+        RecordedCopies.ALL_TRACKS_09.restore(week, student);
+        Files.createFile(student.copy(week).resolve(WorkingCopy.SIGNATURES_ONLY));
+        for (String name : Exercises.of(week, StarterHarness.root()).coreFiles()) {
+            Path file = student.copy(week).resolve(name);
+            if (Files.exists(file)) {
+                Files.writeString(file, OWN_LINE + Files.readString(file).replaceAll(" *// exercise .*\n", ""));
+            }
+        }
+
+        assertCheckPasses(week);
+
+        Path backup = CopyFiles.backupsOf(student.copy(week)).getLast();
+        assertThat(Exercises.sources(backup, week.module()))
+                .filteredOn(name -> name.matches(".*/(MemTable|LeveledTables)\\.java"))
+                .singleElement()
+                .satisfies(name -> assertThat(backup.resolve(name)).content().startsWith(OWN_LINE));
+    }
+
     @Test
     @LongTest
     void policyOfVersion08ThatNamesTheTypeOfATableStillCompiles() throws IOException {
