@@ -11,6 +11,7 @@ final class FinalFields {
     private FinalFields() {}
 
     private static final class Probe {
+        @SuppressWarnings("UnusedVariable") // read by reflection
         final Object value = new Object();
     }
 
