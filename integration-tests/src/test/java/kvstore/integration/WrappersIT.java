@@ -99,6 +99,7 @@ class WrappersIT {
     }
 
     private interface Sized {
+        @SuppressWarnings("UnusedMethod") // found by reflection
         default int size() {
             return 0;
         }

@@ -80,7 +80,7 @@ final class RandomCalls {
         } else if (choice < 99 || checkpoints == null) {
             store.sync();
         } else {
-            checkpoint();
+            checkpoint(checkpoints);
         }
     }
 
@@ -156,12 +156,12 @@ final class RandomCalls {
         }
     }
 
-    private void checkpoint() throws IOException {
+    private void checkpoint(CheckpointReader reader) throws IOException {
         Path directory = Path.of("/checkpoints", name + "-" + calls);
         long called = recorder.now();
         store.checkpoint(directory);
         long returned = recorder.now();
-        Map<String, String> found = checkpoints.contents(directory);
+        Map<String, String> found = reader.contents(directory);
         recorder.saw("checkpoint", Recorder.seen(KEYS, found), called, returned);
     }
 

@@ -192,7 +192,7 @@ class LeveledExamplesTest {
             cache.put(slot, block);
         }
 
-        assertThat(cache.get(slots.get('c'))).isNull();
+        assertThat(cache.get(requireNonNull(slots.get('c')))).isNull();
     }
 
     @Test

@@ -42,8 +42,7 @@ public class Week3Benchmark {
         block = new Block(Block.decompress(compressed));
         scratch = Scratch.create();
         withCache = new TableFiles(scratch.directory(), Settings.DEFAULTS.withCacheBytes(64 << 20));
-        withoutCache =
-                new TableFiles(scratch.directory(), Settings.DEFAULTS.withCacheBytes(0));
+        withoutCache = new TableFiles(scratch.directory(), Settings.DEFAULTS.withCacheBytes(0));
         cached = withCache.create(LEVEL, EntryIterator.of(many.sorted()));
         uncached = withoutCache.open(cached.number(), LEVEL);
         few.requireAllIn("the block", block::get);

@@ -19,7 +19,9 @@ import kvstore.bench.report.RatioTable.Ratio;
 import kvstore.bench.sidebyside.Worker;
 import kvstore.bench.store.Subject;
 import kvstore.bench.store.SubjectProvider;
+import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.Plan;
+import kvstore.bench.workload.Values;
 import kvstore.bench.workload.Workload;
 import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.lsm.SimpleLsmEngine;
@@ -33,6 +35,8 @@ public final class WeeksMain {
     private static final List<String> STORES = List.of(WEEK2, WEEK3, PEER);
     private static final long TIMEOUT_SECONDS = 600;
     private static final String LONGEST_PUT = "longestPut";
+    private static final String SHORT_SEEKS = "shortSeeks";
+    private static final int SEEKS = 100_000;
 
     private static final List<Workload> WORKLOADS = Workload.named(
             List.of("fillrandom", "overwrite", "readrandom", "readmissing", "seekrandom", "readwhilewriting"));
@@ -45,7 +49,8 @@ public final class WeeksMain {
             Map.entry("overwrites/s", "overwrite"),
             Map.entry("gets/s", "readrandom"),
             Map.entry("gets/s of missing keys", "readmissing"),
-            Map.entry("seeks/s", "seekrandom"),
+            Map.entry("seeks/s, to read one entry", SHORT_SEEKS),
+            Map.entry("seeks/s, to read 51 entries", "seekrandom"),
             Map.entry("gets/s beside a writer", "readwhilewriting.reader"),
             Map.entry("puts/s of that writer", "readwhilewriting.writer"),
             Map.entry("longest put, ms (lower is better)", LONGEST_PUT));
@@ -92,7 +97,31 @@ public final class WeeksMain {
             Path directory = Path.of(arguments[1], "stores");
             Measurements measured = Worker.run(new Provider(arguments[0], longestPut), PLAN, directory);
             measured.add(LONGEST_PUT, longestPut.get() / 1e6);
+            measured.add(SHORT_SEEKS, shortSeeksPerSecond(arguments[0], Path.of(arguments[1], "seeks")));
             measured.print();
+        }
+
+        /** Fills a new store, and seeks without reading on. The first of two passes warms up the cache. */
+        private static double shortSeeksPerSecond(String name, Path directory) throws Exception {
+            Keys keys = new Keys(PLAN.count(), 1);
+            Values values = PLAN.values();
+            byte[] key = new byte[Keys.BYTES];
+            try (Subject store =
+                    new Provider(name, new LongAccumulator(Math::max, 0)).open(directory, PLAN.settings(false))) {
+                for (long i = 0; i < keys.count(); i++) {
+                    keys.shuffled(i, key);
+                    store.put(key, values.get(i));
+                }
+                long began = 0;
+                for (int i = -SEEKS; i < SEEKS; i++) {
+                    began = i == 0 ? System.nanoTime() : began;
+                    byte[] from = Keys.inOrder(Math.floorMod(Keys.mix(i), keys.count()));
+                    if (store.scan(from, 1, (_, _) -> {}) != 1) {
+                        throw new IllegalStateException("a seek to a stored key found nothing: store=" + name);
+                    }
+                }
+                return SEEKS * 1e9 / (System.nanoTime() - began);
+            }
         }
     }
 

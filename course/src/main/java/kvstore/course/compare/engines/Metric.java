@@ -192,7 +192,7 @@ sealed interface Metric {
 
         @Override
         public Threshold threshold() {
-            return Threshold.ofTime(0);
+            return Threshold.ofMeanTime();
         }
 
         @Override
