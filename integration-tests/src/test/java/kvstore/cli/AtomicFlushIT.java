@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,7 +140,7 @@ class AtomicFlushIT {
         private final BufferedReader replies;
 
         Redis(int port) throws IOException {
-            socket = new Socket(HOST, port);
+            socket = new Socket(InetAddress.ofLiteral(HOST), port);
             replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
         }
 
