@@ -35,7 +35,7 @@ class ObservedEngineTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     @Test
-    void getNamesTheTableThatItRead() throws IOException {
+    void getNamesTheTableThatItRead() throws Exception {
         try (KeyValueStore store = filled(Engines.named("week2"))) {
             List<String> lines = StepTable.of(ExplainedOperation.get(store, key(0, 3)));
 
@@ -46,7 +46,7 @@ class ObservedEngineTest {
     }
 
     @Test
-    void getWithoutIoSaysWhereTheValueWas() throws IOException {
+    void getWithoutIoSaysWhereTheValueWas() throws Exception {
         try (KeyValueStore store = filled(Engines.named("week2"))) {
             store.get(key(0, 3));
 
@@ -58,21 +58,19 @@ class ObservedEngineTest {
     @Test
     void getSearchesFewerTablesInWeek3() throws Exception {
         try (KeyValueStore store = filled(Engines.named("week3"))) {
-            Eventually.isTrue(() -> store.stats().value("background_work").orElseThrow() == 0);
-
             assertThat(String.join("\n", StepTable.of(ExplainedOperation.get(store, key(0, 3)))))
                     .containsPattern("a get searches at most [1-6]\n");
         }
     }
 
     @Test
-    void seekReadsEveryTableInWeek2AndFewerInWeek3() throws IOException {
+    void seekReadsEveryTableInWeek2AndFewerInWeek3() throws Exception {
         assertThat(filesOfASeek("week1")).isZero();
         assertThat(filesOfASeek("week2")).isEqualTo(TABLES);
         assertThat(filesOfASeek("week3")).isBetween(1L, TABLES / 2L);
     }
 
-    private long filesOfASeek(String engine) throws IOException {
+    private long filesOfASeek(String engine) throws Exception {
         try (KeyValueStore store = filled(Engines.named(engine))) {
             try (Cursor cursor = store.scan(KeyRange.all())) {
                 assertThat(cursor.next()).isTrue();
@@ -84,7 +82,7 @@ class ObservedEngineTest {
     }
 
     @Test
-    void tracedScanCountsAllOfItsReads() throws IOException {
+    void tracedScanCountsAllOfItsReads() throws Exception {
         try (KeyValueStore store = filled(Engines.named("week2"))) {
             long before = store.stats().value("bytes_read").orElseThrow();
 
@@ -144,7 +142,7 @@ class ObservedEngineTest {
     }
 
     @Test
-    void designThatDescribesNothingHasDashesAndFiles() throws IOException {
+    void designThatDescribesNothingHasDashesAndFiles() throws Exception {
         try (KeyValueStore store = filled(new OwnLsmEngine())) {
             List<String> get = StepTable.of(ExplainedOperation.get(store, key(0, 3)));
 
@@ -173,13 +171,14 @@ class ObservedEngineTest {
     }
 
     /** Flushes tables whose key ranges overlap. */
-    private KeyValueStore filled(StorageEngine engine) throws IOException {
+    private KeyValueStore filled(StorageEngine engine) throws Exception {
         KeyValueStore store = open(engine);
         for (int table = 0; table < TABLES; table++) {
             for (int number = 0; number < KEYS; number++) {
                 store.put(key(number, table), new byte[1000]);
             }
             store.flush();
+            Eventually.isTrue(() -> store.stats().value("background_work").orElse(0) == 0);
         }
         return store;
     }
