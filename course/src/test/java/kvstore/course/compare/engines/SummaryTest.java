@@ -21,7 +21,8 @@ class SummaryTest {
     @CsvSource(delimiter = '|', textBlock = """
             300 300 300      | gain put
             30 40 50         | cost put
-            190 190 190      | no clear gain or cost
+            160 160 160      | gain put
+            140 140 140      | no clear gain or cost
             900 900 110      | no clear gain or cost
             900 900          | no clear gain or cost
             """)
