@@ -337,12 +337,25 @@ public final class Learning {
         return List.of(bugs.get(names.indexOf(name)));
     }
 
-    /** Returns a task's full hint and the chapter to read. */
-    public List<String> hint(String name) {
+    /** Returns one of a task's hints, counted from 1, the chapter to read, and how to open the next. */
+    public List<String> hint(String name, int number) {
         Task task = exercises.taskOrStage(name);
-        List<String> lines = new ArrayList<>(WordWrap.lines(task.hint(), "", COLUMNS));
+        int count = task.hints().size();
+        if (number < 1 || number > count) {
+            throw new IllegalArgumentException(
+                    name + " has no hint " + number + ", only " + (count == 1 ? "hint 1" : "hints 1 to " + count));
+        }
+        String label = count == 1 ? "" : "Hint " + number + " of " + count + ". ";
+        List<String> lines = new ArrayList<>(WordWrap.lines(label + task.hints().get(number - 1), "", COLUMNS));
         lines.add("");
         lines.add("Read: " + task.place());
+        String command = "./kv learn hint " + week + " ";
+        if (number < count) {
+            lines.add("Next hint: " + command + name + " " + (number + 1));
+        } else if (!task.stages().isEmpty()) {
+            lines.add("Each stage has hints too: " + command
+                    + task.stages().getFirst().name());
+        }
         return lines;
     }
 

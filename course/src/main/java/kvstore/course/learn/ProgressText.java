@@ -178,7 +178,7 @@ final class ProgressText {
         if (!namesCause) {
             lines.addAll(item("hint", hint));
         }
-        if (namesCause || !hint.equals(faulty.hint())) {
+        if (namesCause || !faulty.hints().equals(List.of(hint))) {
             lines.add("  more   ./kv learn hint " + exercises.week() + " " + faulty.name());
         }
         raftRule(test).ifPresent(rule -> lines.addAll(item("rule", rule)));

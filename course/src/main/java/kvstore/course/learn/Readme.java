@@ -26,7 +26,7 @@ final class Readme {
                 "```sh",
                 "./kv learn check " + week + "           # your progress, and the next exercise",
                 "./kv learn check " + week + " TASK      # only the tests of one exercise, which is faster",
-                "./kv learn hint " + week + " TASK       # the whole hint",
+                "./kv learn hint " + week + " TASK       # a hint; add 2 or 3 for the next ones",
                 "./kv learn solution " + week + " TASK   # the reference solution",
                 "./kv learn status                # your progress in all weeks",
                 "```",
@@ -49,15 +49,22 @@ final class Readme {
                                 + task.name() + "`.")));
         lines.addAll(List.of("", "## Hints", "", "Try first. Then open the hint that you need."));
         for (Task task : exercises.tasks()) {
-            lines.addAll(List.of(
-                    "",
-                    "<details><summary><code>" + task.name() + "</code></summary>",
-                    "",
-                    task.hint(),
-                    "",
-                    "</details>"));
+            lines.addAll(foldedHints(task));
+            task.stages().stream()
+                    .filter(stage -> !stage.hints().equals(task.hints()))
+                    .forEach(stage -> lines.addAll(foldedHints(stage)));
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    private static List<String> foldedHints(Task task) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < task.hints().size(); i++) {
+            String number = task.hints().size() == 1 ? "" : ", hint " + (i + 1);
+            String summary = "<details><summary><code>" + task.name() + "</code>" + number + "</summary>";
+            lines.addAll(List.of("", summary, "", task.hints().get(i), "", "</details>"));
+        }
+        return lines;
     }
 
     /** Converts the README of an ordinary copy to that of a copy made with {@code --signatures}. Both texts are raw. */

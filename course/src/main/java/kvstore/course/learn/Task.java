@@ -13,7 +13,7 @@ import kvstore.lab.Promise;
  * @param title a short description
  * @param chapter the path of its chapter, relative to the repository root
  * @param step its number in the chapter's "Steps" section
- * @param hint the hint, which is also shown for a failed test without a hint of its own
+ * @param hints from the gentlest to the most explicit; the first is also shown for a failed test without a hint of its own
  * @param promise the promise that the store violates without this code
  * @param tests the tests that fail until this and all earlier tasks are done, as {@code class#method}, most instructive
  *     first
@@ -30,7 +30,7 @@ record Task(
         String title,
         String chapter,
         int step,
-        String hint,
+        List<String> hints,
         Promise promise,
         List<String> tests,
         Map<String, String> testHints,
@@ -44,6 +44,7 @@ record Task(
     static final String NOT_DONE = Failures.NOT_DONE;
 
     Task {
+        hints = List.copyOf(hints);
         tests = List.copyOf(tests);
         testHints = Map.copyOf(testHints);
         placeholders = List.copyOf(placeholders);
@@ -58,7 +59,7 @@ record Task(
                 title,
                 chapter,
                 step,
-                hint,
+                List.of(hint),
                 promise,
                 tests,
                 Map.of(),
@@ -98,9 +99,9 @@ record Task(
         return part.task().equals(exercise()) && (methods.isEmpty() || methods.contains(part.method()));
     }
 
-    /** Returns the hint for a failed test: its own, or else the task's. */
+    /** Returns the hint for a failed test: its own, or else the task's first. */
     String hintFor(String test) {
-        return testHints.getOrDefault(test, hint);
+        return testHints.getOrDefault(test, hints.getFirst());
     }
 
     /** The chapter and step that describe the task. */

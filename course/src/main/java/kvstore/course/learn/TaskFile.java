@@ -17,6 +17,7 @@ import kvstore.lab.Promise;
  * chapter docs/week7/01-elections.md
  * step 1
  * hint The hint of the task. It is also shown for a failed test that has no hint of its own.
+ * hint A more explicit hint, which the student opens separately.
  * promise P20
  * tests
  *   kvstore.raft.ElectionTest#secondCandidateGetsNoVote
@@ -37,7 +38,7 @@ import kvstore.lab.Promise;
  * instead of a stub that throws. The program then runs without the exercise, and shows why it is needed.
  *
  * <p>Instead of listing tests, a task may be followed by stages. A stage starts with {@code stage NAME}, and has the
- * lines of a task. It inherits those that it omits. Its line {@code methods onVote grant} names the methods that it
+ * lines of a task. It inherits those that it omits, and the hints only if it has none. Its line {@code methods onVote grant} names the methods that it
  * writes.
  */
 final class TaskFile {
@@ -45,6 +46,7 @@ final class TaskFile {
     private static final String STAGE = "stage";
     private static final String FINAL = "final";
     private static final String OWN_TRACK = "track own";
+    private static final String HINT = "hint";
     private static final String TESTS = "tests";
     private static final String OPTIONAL = "optional";
     private static final String PROPERTIES = "properties";
@@ -57,7 +59,6 @@ final class TaskFile {
             "title",
             "chapter",
             "step",
-            "hint",
             "promise",
             TESTS,
             OPTIONAL,
@@ -123,6 +124,7 @@ final class TaskFile {
         private final String file;
         private final Track track;
         private final Map<String, String> fields = new HashMap<>();
+        private final List<String> hints = new ArrayList<>();
         private final List<String> tests = new ArrayList<>();
         private final Map<String, String> testHints = new HashMap<>();
         private final List<Block> stages = new ArrayList<>();
@@ -147,6 +149,9 @@ final class TaskFile {
                 testHints.merge(tests.getLast(), line.strip(), (first, next) -> first + " " + next);
             } else if (line.startsWith("  ") && fields.containsKey(TESTS)) {
                 tests.add(line.strip());
+            } else if (key.equals(HINT)) {
+                hints.add(line.substring(key.length()).strip());
+                fields.put(HINT, String.join("\n", hints)); // replaces those that a stage has inherited
             } else if (KEYS.contains(key)) {
                 fields.put(key, line.substring(key.length()).strip());
             } else {
@@ -160,18 +165,18 @@ final class TaskFile {
         }
 
         Task toTask() {
-            Map<String, String> hints = new HashMap<>(testHints);
-            stages.forEach(stage -> hints.putAll(stage.testHints));
+            Map<String, String> allTestHints = new HashMap<>(testHints);
+            stages.forEach(stage -> allTestHints.putAll(stage.testHints));
             List<String> provides = words(PROVIDES);
             return new Task(
                     field(TASK),
                     field("title"),
                     field("chapter"),
                     Integer.parseInt(field("step")),
-                    field("hint"),
+                    field(HINT).lines().toList(),
                     Promise.valueOf(field("promise")),
                     tests(),
-                    hints,
+                    allTestHints,
                     fields.containsKey(OPTIONAL),
                     track,
                     fields.containsKey(PLACEHOLDERS)
@@ -183,7 +188,7 @@ final class TaskFile {
         }
 
         FinalTest toFinalTest() {
-            return new FinalTest(field(FINAL), field("hint"), words(PROPERTIES), tests());
+            return new FinalTest(field(FINAL), field(HINT), words(PROPERTIES), tests());
         }
 
         private List<String> words(String key) {

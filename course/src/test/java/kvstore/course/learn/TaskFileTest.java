@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import kvstore.lab.Promise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TaskFileTest {
+    private static final Set<String> WITHOUT_HINTS = Set.of("own-raft", "own-leveled");
+
     private static final List<String> ONE = List.of(
             "task one",
             "title The first",
@@ -58,6 +61,30 @@ class TaskFileTest {
         assertThat(task.stages()).map(Task::name).containsExactly("one/a", "one/b");
         assertThat(task.stages()).map(Task::exercise).containsOnly("one");
         assertThat(task.stages()).map(Task::place).containsExactly("docs/a.md, step 3", "docs/a.md, step 4");
+    }
+
+    @Test
+    void stageInheritsTheHintsOnlyIfItHasNone() {
+        List<String> lines = new ArrayList<>(ONE.subList(0, ONE.indexOf("tests")));
+        lines.addAll(List.of("hint More.", "stage a", "tests", "stage b", "hint First.", "hint Second.", "tests"));
+
+        assertThat(TaskFile.parse("t", lines).getFirst().stages())
+                .map(Task::hints)
+                .containsExactly(List.of("Think of it.", "More."), List.of("First.", "Second."));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WEEK1", "WEEK2", "WEEK3", "WEEK7", "WEEK8", "WEEK9"})
+    void hardTasksHaveTwoOrThreeHintsOfTheirOwn(Week week) throws IOException {
+        List<Task> hard = TaskFile.of(week).stream()
+                .filter(task -> task.track() == Track.OWN || task.name().matches(".*-budget|snapshot|project"))
+                .filter(task -> !WITHOUT_HINTS.contains(task.name()))
+                .flatMap(task -> task.parts().stream())
+                .toList();
+
+        assertThat(hard)
+                .allSatisfy(task -> assertThat(task.hints()).as(task.name()).hasSizeBetween(2, 3));
+        assertThat(hard).flatMap(Task::hints).doesNotHaveDuplicates();
     }
 
     @Test

@@ -11,13 +11,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code kv learn hint WEEK TASK}. */
+/** {@code kv learn hint WEEK TASK [N]}. */
 @Command(
         name = "hint",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description = "Prints the whole hint of an exercise.",
-        footer = {"", "'kv learn check' shows a shorter hint for the test that failed."})
+        description = "Prints a hint for an exercise or a stage.",
+        footer = {
+            "",
+            "The harder ones have two or three, each more explicit than the one before.",
+            "'kv learn check' shows a shorter hint for the test that failed."
+        })
 @Uses({})
 final class LearnHintCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -28,6 +32,9 @@ final class LearnHintCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "TASK", description = "The exercise; 'kv learn check' lists them.")
     String task = "";
 
+    @Parameters(index = "2", arity = "0..1", paramLabel = "N", description = "The number of the hint. Default: 1.")
+    int number = 1;
+
     LearnHintCommand(CommandContext context) {
         this.context = context;
     }
@@ -35,7 +42,7 @@ final class LearnHintCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Learning learning = Learning.of(target.week(), WeekArguments.root());
-        for (String line : learning.hint(task)) {
+        for (String line : learning.hint(task, number)) {
             context.out().println(line);
         }
         return ExitStatus.DONE;

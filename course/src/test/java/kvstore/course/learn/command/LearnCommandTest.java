@@ -96,12 +96,27 @@ class LearnCommandTest {
     }
 
     @Test
+    void hintsOpenOneAtATime() {
+        assertThat(learn("hint", "week1", "fsync-budget")).isZero();
+        assertThat(run.output())
+                .contains("Hint 1 of 3.", "Next hint: ./kv learn hint week1 fsync-budget 2")
+                .doesNotContain("leader");
+
+        assertThat(learn("hint", "week1", "fsync-budget", "3")).isZero();
+        assertThat(run.output()).contains("Hint 3 of 3. Use two locks.");
+
+        assertThat(learn("hint", "week1", "fsync-budget", "4")).isEqualTo(2);
+        assertThat(run.errors()).contains("fsync-budget has no hint 4, only hints 1 to 3");
+    }
+
+    @Test
     void theCopysPageHasTheHintsFolded() throws IOException {
         learn("start", "week1");
 
         assertThat(Path.of(copy, "README.md"))
                 .content()
-                .contains("<details><summary><code>naive-write</code></summary>\n\nBuild the line ");
+                .contains("<details><summary><code>naive-write</code></summary>\n\nBuild the line ")
+                .contains("<code>own-map/crash</code>, hint 2</summary>\n\nGive each batch ");
     }
 
     @Test
