@@ -44,7 +44,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Generated code rejects a runtime older than its compiler, so this is the oldest protobuf-java that an application can use with
-         kvstore-client. See docs/install.md before raising it. -->
+         kvstore-client. See docs/operate/install.md before raising it. -->
     <protoc.version>4.32.1</protoc.version>
     <!-- See docs/internals/ratis.md before raising it. -->
     <ratis.version>3.3.0</ratis.version>

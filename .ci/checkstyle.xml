@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- Rules of form that the formatter does not cover; see docs/STYLE.md. -->
+<!-- Rules of form that the formatter does not cover; see docs/contribute/STYLE.md. -->
 <module name="Checker">
   <property name="charset" value="UTF-8" />
 

@@ -91,7 +91,7 @@ class ApplicationBuildsIT {
 
     @Test
     void clientWorksWithTheDocumentedMinimumVersions() throws IOException {
-        Matcher minimum = MINIMUM.matcher(Files.readString(Project.root().resolve("docs/install.md")));
+        Matcher minimum = MINIMUM.matcher(Files.readString(Project.root().resolve("docs/operate/install.md")));
         assertThat(minimum.find()).isTrue();
 
         MavenApplication application =

@@ -110,7 +110,7 @@ class ClientJarIT {
     @Test
     void dependencyOnThePageIsTheOneThatIsInstalled() throws IOException {
         String pom = Files.readString(JAR.resolveSibling(".flattened-pom.xml"));
-        String page = Files.readString(JAR.resolveSibling("../../docs/install.md"));
+        String page = Files.readString(JAR.resolveSibling("../../docs/operate/install.md"));
 
         String dependency =
                 page.substring(page.indexOf("<dependency>") + "<dependency>".length(), page.indexOf("</dependency>"));

@@ -94,7 +94,7 @@ class EmbeddedJarIT {
     @Test
     void dependencyOnThePageIsTheOneThatIsInstalled() throws IOException {
         String pom = Files.readString(JAR.resolveSibling(".flattened-pom.xml"));
-        String page = Files.readString(JAR.resolveSibling("../../docs/embedding.md"));
+        String page = Files.readString(JAR.resolveSibling("../../docs/program/embedding.md"));
 
         Matcher dependency =
                 Pattern.compile("(?s)<dependency>(.+?)</dependency>").matcher(page);

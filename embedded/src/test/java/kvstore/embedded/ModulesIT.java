@@ -60,7 +60,7 @@ class ModulesIT {
     @BeforeEach
     void compileTheDocumentedModule() throws IOException {
         Matcher module = Pattern.compile("module notes \\{[^}]+}")
-                .matcher(Files.readString(Project.root().resolve("docs/embedding.md")));
+                .matcher(Files.readString(Project.root().resolve("docs/program/embedding.md")));
         assertThat(module.find()).isTrue();
         Path descriptor = Files.writeString(directory.resolve("module-info.java"), module.group());
         Path main = Files.writeString(directory.resolve("Main.java"), PROGRAM);

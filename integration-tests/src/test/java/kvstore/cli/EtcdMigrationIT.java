@@ -43,7 +43,7 @@ class EtcdMigrationIT {
     @Test
     void clientKeepsItsKeysThroughMigrationRestartReplacementAndReturn() throws Exception {
         Programs.require("openssl", "the migration from etcd");
-        try (RecipeMachines machines = new RecipeMachines(directory, "docs/etcd-migration.md")) {
+        try (RecipeMachines machines = new RecipeMachines(directory, "docs/operate/etcd-migration.md")) {
             startEtcd(machines);
             machines.follow("Prepare");
             assertThat(machines.follow("Move the data")).contains("kv users add", "leases restart");

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the script of "Migrate from Redis" in {@code docs/redis.md} with a real Redis and {@code kv serve}. */
+/** Runs the script of "Migrate from Redis" in {@code docs/program/redis.md} with a real Redis and {@code kv serve}. */
 @LongTest
 @Timeout(300)
 class RedisMigrationIT {
@@ -161,7 +161,7 @@ class RedisMigrationIT {
     }
 
     private KvProcess.Ended migrate(int database) throws IOException, InterruptedException {
-        String page = Files.readString(Project.root().resolve("docs/redis.md"));
+        String page = Files.readString(Project.root().resolve("docs/program/redis.md"));
         int start = page.indexOf("```sh\n", page.indexOf("## Migrate from Redis")) + "```sh\n".length();
         String script = page.substring(start, page.indexOf("```", start))
                 .replace(":6379", ":" + source)

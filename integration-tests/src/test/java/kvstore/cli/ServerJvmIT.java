@@ -69,7 +69,7 @@ class ServerJvmIT {
 
     @Test
     void exampleWithoutALauncherUsesTheServerOptions() throws Exception {
-        assertThat(Files.readAllLines(Project.root().resolve("docs/production.md")))
+        assertThat(Files.readAllLines(Project.root().resolve("docs/operate/production.md")))
                 .filteredOn(line -> line.matches(".*java .*-jar .*"))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("java @/opt/kvstore/server.options "));

@@ -65,19 +65,19 @@ class FiguresTest {
                         "of the disk free, up to %s MiB",
                         Long.toString(mebi(constant("kvstore.cluster.peers.SnapshotSpace", "MAX_RESERVE_BYTES")))),
                 new Statement(
-                        "docs/gym.md",
+                        "docs/course/gym.md",
                         "There can be %s nodes.",
                         Long.toString(constant("kvstore.course.gym.command.GymOptions", "MAX_NODES"))),
                 new Statement(
-                        "docs/gym.md",
+                        "docs/course/gym.md",
                         "each line of up to %s.",
                         mebi(constant("kvstore.course.gym.run.LineReader", "LIMIT")) + " MiB"),
                 new Statement(
-                        "docs/gym.md",
+                        "docs/course/gym.md",
                         "Each has %s seconds to answer `init`.",
                         Long.toString(constant(gym, "START_MICROS") / 1_000_000)),
                 new Statement(
-                        "docs/gym.md",
+                        "docs/course/gym.md",
                         "No answer within %s seconds means",
                         Long.toString(constant(gym, "ANSWER_MICROS") / 1_000_000)),
                 new Statement(
@@ -89,18 +89,18 @@ class FiguresTest {
                         "records or %s with each",
                         mebi(constant("kvstore.cluster.state.ExpiryIndex$Step", "MAX_BYTES")) + " MiB"),
                 new Statement(
-                        "docs/cluster-shards.md",
+                        "docs/operate/cluster-shards.md",
                         "or [2 to %s]",
                         Long.toString(constant("kvstore.cluster.placement.NewGroups", "MAX_COUNT"))),
-                new Statement("docs/engines.md", "a few memtables of %s,", mebi(memtable) + " MiB"),
-                new Statement("docs/engines.md", "about one key for each %s of the tables", kibi(chunk) + " KiB"),
-                new Statement("docs/engines.md", "a cache of %s ", mebi(cache) + " MiB"),
+                new Statement("docs/use/engines.md", "a few memtables of %s,", mebi(memtable) + " MiB"),
+                new Statement("docs/use/engines.md", "about one key for each %s of the tables", kibi(chunk) + " KiB"),
+                new Statement("docs/use/engines.md", "a cache of %s ", mebi(cache) + " MiB"),
                 new Statement(
-                        "docs/cluster-shards.md",
+                        "docs/operate/cluster-shards.md",
                         "waits up to %s second for a lock",
                         Long.toString(constant(crossShard + "LockWaits", "MAX_MILLIS") / 1000)),
                 new Statement(
-                        "docs/cluster-shards.md",
+                        "docs/operate/cluster-shards.md",
                         "has at most %s,000 conditions",
                         Long.toString(constant(crossShard + "Parts", "MAX_CONDITIONS") / 1000)),
                 new Statement(
@@ -139,9 +139,9 @@ class FiguresTest {
                 new Statement(
                         "docs/internals/leveled.md", "whole entries, some %s before compression", kibi(block) + " KiB"),
                 new Statement("docs/internals/leveled.md", "The cache has %s.", mebi(cache) + " MiB"),
-                new Statement("docs/glossary.md", "some %s of a table of format 2", kibi(block) + " KiB"),
+                new Statement("docs/course/glossary.md", "some %s of a table of format 2", kibi(block) + " KiB"),
                 new Statement(
-                        "docs/glossary.md",
+                        "docs/course/glossary.md",
                         "| %s bytes of a table, the piece",
                         String.format(Locale.ROOT, "%,d", chunk)));
     }

@@ -15,7 +15,7 @@ import kvstore.base.MemoryPlan.Share;
 import kvstore.repeat.Project;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/memory.md} accounts for all memory of a server. */
+/** {@code docs/operate/memory.md} accounts for all memory of a server. */
 class MemoryPageTest {
     private static final List<MemoryPlan> PLANS = Stream.of(128L, 512L, 2048L, 8192L)
             .map(mebibytes -> MemoryPlan.ofHeap(mebibytes << 20))
@@ -23,7 +23,7 @@ class MemoryPageTest {
 
     @Test
     void pagePrintsThePlan() throws IOException {
-        assertThat(Files.readString(Project.root().resolve("docs/memory.md")).replace("\r", ""))
+        assertThat(Files.readString(Project.root().resolve("docs/operate/memory.md")).replace("\r", ""))
                 .contains(table(MemoryPlan::ofServer), table(MemoryPlan::ofNode), table(MemoryPlan::ofDirectMemory));
     }
 

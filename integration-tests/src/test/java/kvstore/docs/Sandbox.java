@@ -23,7 +23,7 @@ import kvstore.repeat.Project;
  * touch the reader's exercises.
  */
 final class Sandbox implements Closeable {
-    /** The warning that Java prints when a user's program uses compression; see docs/troubleshooting.md. */
+    /** The warning that Java prints when a user's program uses compression; see docs/use/troubleshooting.md. */
     private static final Pattern NATIVE_CODE = Pattern.compile(
             "WARNING: A restricted method .*\\R(WARNING: .*\\R)*WARNING: Restricted methods will be blocked .*\\R(\\R)?");
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @LongTest
 class TroubleshootingIT {
     private static final List<String> PAGES =
-            List.of("docs/troubleshooting.md", "docs/messages.md", "docs/cluster-failures.md");
+            List.of("docs/use/troubleshooting.md", "docs/use/messages.md", "docs/operate/cluster-failures.md");
     private static final List<String> MODULES = List.of(
             "common",
             "week1-wal",

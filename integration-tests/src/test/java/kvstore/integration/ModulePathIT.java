@@ -41,7 +41,7 @@ class ModulePathIT {
     /** A compact source file cannot be in a named module, so the example gets a package and a class. */
     @BeforeAll
     static void compileTheExample() throws IOException {
-        Matcher example = EXAMPLE.matcher(Files.readString(Project.root().resolve("docs/embedding.md")));
+        Matcher example = EXAMPLE.matcher(Files.readString(Project.root().resolve("docs/program/embedding.md")));
         assertThat(example.find()).isTrue();
         expected = example.group("output").lines().toList();
         String source = "package app; import module java.base; %s class Main { %s }"

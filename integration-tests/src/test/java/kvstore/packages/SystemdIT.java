@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of {@code docs/install.md} on guests with a real systemd. The switch is the operator's machine. */
+/** Runs the commands of {@code docs/operate/install.md} on guests with a real systemd. The switch is the operator's machine. */
 @LongTest
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class SystemdIT {
@@ -186,10 +186,10 @@ class SystemdIT {
                 admin("if kv cluster status; then echo 'exit status 0'; fi").contains("exit status 0"));
     }
 
-    /** Returns the block of commands in {@code docs/backup.md} that contains a text. */
+    /** Returns the block of commands in {@code docs/operate/backup.md} that contains a text. */
     private static String backupRecipe(String text) throws IOException {
         return Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Shell.REPOSITORY.resolve("docs/backup.md")))
+                .matcher(Files.readString(Shell.REPOSITORY.resolve("docs/operate/backup.md")))
                 .results()
                 .map(block -> block.group(1).strip())
                 .filter(block -> block.contains(text))

@@ -1,4 +1,4 @@
-/** Tests for Windows and macOS, as far as Linux can emulate them. See {@code docs/systems.md}. */
+/** Tests for Windows and macOS, as far as Linux can emulate them. See {@code docs/use/systems.md}. */
 @NullMarked
 package kvstore.systems;
 

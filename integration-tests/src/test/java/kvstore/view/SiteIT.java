@@ -115,7 +115,7 @@ class SiteIT {
 
     @Test
     void onAPhoneADefinitionHasTheWidthOfThePage() throws IOException {
-        go("docs/glossary.html", PHONE);
+        go("docs/course/glossary.html", PHONE);
 
         assertThat(browser.run("return document.querySelector('td:nth-child(2)').clientWidth")
                         .getAsInt())

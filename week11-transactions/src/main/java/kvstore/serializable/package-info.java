@@ -5,7 +5,7 @@
  * <p>{@link kvstore.serializable.ListAppendWorkload} records a history, and {@link
  * kvstore.serializable.Serializability} checks it.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.serializable;

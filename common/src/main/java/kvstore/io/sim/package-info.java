@@ -8,7 +8,7 @@
  *
  * <p><b>Threads.</b> Disks are thread-safe; histories and states are immutable.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.io.sim;

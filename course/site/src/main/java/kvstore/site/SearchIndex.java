@@ -10,7 +10,7 @@ import java.util.List;
  * Each entry holds a section's URL, page title, heading and text. Each term of the glossary is an entry of its own.
  */
 final class SearchIndex {
-    private static final String GLOSSARY = "docs/glossary.md";
+    private static final String GLOSSARY = "docs/course/glossary.md";
 
     private SearchIndex() {}
 

@@ -26,12 +26,12 @@ class SiteTest {
         repository
                 .with(
                         "docs/README.md",
-                        "# The map\n\n[one](week1/README.md#a-part) [words](glossary.md) [up](../README.md)\n")
+                        "# The map\n\n[one](week1/README.md#a-part) [words](course/glossary.md) [up](../README.md)\n")
                 .with("docs/week1/README.md", "# Week 1\n\n## A part\n")
-                .with("docs/glossary.md", "# Glossary\n");
+                .with("docs/course/glossary.md", "# Glossary\n");
 
         assertThat(repository.article("docs/index.html"))
-                .contains("href=\"week1/index.html#a-part\"", "href=\"glossary.html\"", "href=\"../index.html\"");
+                .contains("href=\"week1/index.html#a-part\"", "href=\"course/glossary.html\"", "href=\"../index.html\"");
         assertThat(repository.site().problems()).isEmpty();
     }
 
@@ -151,16 +151,16 @@ class SiteTest {
     @Test
     void pagesAreLinkedInReadingOrder() throws IOException {
         repository
-                .with("docs/README.md", "# The map\n\n[words](glossary.md)\n")
+                .with("docs/README.md", "# The map\n\n[words](course/glossary.md)\n")
                 .with("docs/week1/README.md", "# Week 1\n")
-                .with("docs/glossary.md", "# Glossary\n");
+                .with("docs/course/glossary.md", "# Glossary\n");
 
         assertThat(repository.rendered("index.html"))
                 .contains("<link rel=\"next\" href=\"docs/index.html\">")
                 .doesNotContain("rel=\"prev\"");
         assertThat(repository.rendered("docs/week1/index.html"))
                 .contains("<a rel=\"prev\" href=\"../index.html\"><span>Previous</span> The map</a>")
-                .contains("<a rel=\"next\" href=\"../glossary.html\"><span>Next</span> Glossary</a>")
+                .contains("<a rel=\"next\" href=\"../course/glossary.html\"><span>Next</span> Glossary</a>")
                 .contains("<a href=\"index.html\" aria-current=\"page\">Week 1</a>");
     }
 

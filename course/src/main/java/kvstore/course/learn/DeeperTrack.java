@@ -74,7 +74,7 @@ record DeeperTrack(Week week, String packages, List<String> modules) {
             move(copy.files(), name);
         }
         notes.accept("Note: the production code no longer has exercises. Your files of it were moved to "
-                + copy.shown(DIRECTORY) + ", which is not compiled. To finish them, see docs/upgrades.md.");
+                + copy.shown(DIRECTORY) + ", which is not compiled. To finish them, see docs/operate/upgrades.md.");
     }
 
     /** Git can bring back another version of a file that has moved before. Both are kept. */

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kvstore.repeat.Project;
 
-/** Runs the example programs of {@code docs/clients.md} as a user would, but against a test server's ports. */
+/** Runs the example programs of {@code docs/program/clients.md} as a user would, but against a test server's ports. */
 public final class ClientExamples {
     /** Where integration-tests/install-tools puts a Python with gRPC. Debian's gRPC tools are too old. */
     private static final Path GRPC_PYTHON =
             Path.of(System.getProperty("user.home"), ".cache/kvstore/grpc-python/bin/python3");
 
-    private static final Path PAGE = Project.root().resolve("docs/clients.md");
+    private static final Path PAGE = Project.root().resolve("docs/program/clients.md");
     private static final Path PROTO = Project.root().resolve("common/protocol/src/main/proto/kvstore/v1/store.proto");
 
     private final Path directory;

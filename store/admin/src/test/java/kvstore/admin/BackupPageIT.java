@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of {@code docs/backup.md} with other addresses and directories, and checks the resulting data. */
+/** Runs the commands of {@code docs/operate/backup.md} with other addresses and directories, and checks the resulting data. */
 @Timeout(300)
 @LongTest
 class BackupPageIT {
@@ -118,7 +118,7 @@ class BackupPageIT {
 
     private static List<String> lines() throws IOException {
         Path root = Project.root();
-        return COMMANDS.matcher(Files.readString(root.resolve("docs/backup.md")))
+        return COMMANDS.matcher(Files.readString(root.resolve("docs/operate/backup.md")))
                 .results()
                 .flatMap(block -> block.group(1).lines())
                 .filter(line -> line.startsWith("./kv ")) // ServiceIT runs the other commands

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * Divides the heap and the direct memory of a process. Every limit that grows with the heap is defined here, so that the
- * limits of a server or a node together fit. {@code docs/memory.md} prints the plan.
+ * limits of a server or a node together fit. {@code docs/operate/memory.md} prints the plan.
  *
  * @param directBytes the limit of direct buffers, which by default equals that of the heap
  */

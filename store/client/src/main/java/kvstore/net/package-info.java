@@ -6,7 +6,7 @@
  * <p>The packages {@code link}, {@code client}, {@code server}, {@code store} and {@code watches} hold the
  * implementation. They are public only for the other modules of this project, and may change.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.net;

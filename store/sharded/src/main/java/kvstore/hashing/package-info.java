@@ -3,7 +3,7 @@
  * algorithm implements {@link kvstore.hashing.Placement}. {@link kvstore.hashing.ReplicaPlacement} places the replicas
  * of replicated shards.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.hashing;

@@ -8,7 +8,7 @@
  * <p><b>Threads.</b> The committer ensures that one thread at a time uses a log writer. Only the fsync may be called
  * concurrently from another thread.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.wal;

@@ -61,7 +61,7 @@ public final class ClustersMain {
                 Each cluster has three nodes with their defaults, and fsyncs each write on a quorum before it acknowledges it. Keys have 16 bytes, and
                 values 100 random bytes. After the cold rows, ours warms up for %d seconds, and etcd for %d.
 
-                Our nodes have the JVM options of `kv cluster start`. In the last column, they also use [certificates](../security.md).
+                Our nodes have the JVM options of `kv cluster start`. In the last column, they also use [certificates](../operate/security.md).
 
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
                 That favours ours in every row with several requests in flight. Our client also combines waiting puts of one key into one request.

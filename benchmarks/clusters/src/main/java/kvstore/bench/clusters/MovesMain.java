@@ -125,7 +125,7 @@ public final class MovesMain {
                 ## Requests while nodes come and go
 
                 All nodes run on one machine. A client sends %d requests a second, half of them puts, without waiting for responses. The table shows the
-                p99 latency while [nodes are added and removed](../cluster-nodes.md).
+                p99 latency while [nodes are added and removed](../operate/cluster-nodes.md).
 
                 | phase | s | puts, ms | gets, ms |
                 |---|---:|---:|---:|

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "For example: kv gym -w echo --bin ./echo.py",
-            "The program speaks Maelstrom's protocol: JSON messages on standard input and output. docs/gym.md describes"
+            "The program speaks Maelstrom's protocol: JSON messages on standard input and output. docs/course/gym.md describes"
                     + " it. Exit status 3 if the program is wrong."
         })
 @Uses(

@@ -5,7 +5,7 @@
  *
  * <p><b>Threads.</b> Any thread may make calls; a network thread completes the futures.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.net.client;

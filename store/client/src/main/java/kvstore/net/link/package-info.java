@@ -8,7 +8,7 @@
  *
  * <p><b>Threads.</b> Any. A {@link kvstore.net.link.NetworkThread} must never block.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.net.link;

@@ -4,7 +4,7 @@
  * kvstore.cluster.contacts.VotingRight}), the timeouts ({@link kvstore.cluster.contacts.ClusterTiming}), and the delay
  * between retries ({@link kvstore.cluster.contacts.RetryDelay}).
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.cluster.contacts;

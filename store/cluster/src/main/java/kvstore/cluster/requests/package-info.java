@@ -4,7 +4,7 @@
  *
  * <p><b>Threads.</b> May be called from any thread; no method blocks.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.cluster.requests;

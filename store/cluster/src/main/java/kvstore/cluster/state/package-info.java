@@ -3,7 +3,7 @@
  * The package is independent of the consensus protocol and deterministic: nothing depends on the node, its clock or
  * randomness.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.cluster.state;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the programs of {@code docs/clients.md} against a cluster node instead of a single server. */
+/** Runs the programs of {@code docs/program/clients.md} against a cluster node instead of a single server. */
 @LongTest
 @Timeout(600)
 @SuppressWarnings("NullAway.Init")

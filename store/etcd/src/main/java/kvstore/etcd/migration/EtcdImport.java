@@ -126,7 +126,7 @@ public final class EtcdImport {
         } catch (EtcdException e) {
             throw new IOException(
                     "the key " + describe(pair) + " is longer than 32 KiB, or its lease has more keys than one revision"
-                            + " can delete; see the limits in docs/etcd.md",
+                            + " can delete; see the limits in docs/program/etcd.md",
                     e);
         }
     }

@@ -1,7 +1,7 @@
 /**
  * Creates, verifies and restores backups of a running cluster.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.production.backup;

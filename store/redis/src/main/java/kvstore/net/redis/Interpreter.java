@@ -31,7 +31,7 @@ final class Interpreter {
      * would give no reason, and clients that reconnect would send the script again.
      */
     private static final Answer NO_SCRIPTS = Answer.error("NOAUTH this server does not run Lua scripts, for any user;"
-            + " see docs/redis.md for libraries that need none");
+            + " see docs/program/redis.md for libraries that need none");
 
     private final CommandTable table;
 

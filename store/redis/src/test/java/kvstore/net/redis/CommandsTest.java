@@ -196,7 +196,7 @@ class CommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"EVAL 'return 1' 0", "evalsha 0 0", "SCRIPT LOAD 'return 1'", "FCALL f 0"})
     void scriptFailsWithAnErrorThatLibrariesDoNotHide(String command) throws IOException {
-        assertThat(client.ask(command)).startsWith("-NOAUTH ").contains("Lua scripts", "docs/redis.md");
+        assertThat(client.ask(command)).startsWith("-NOAUTH ").contains("Lua scripts", "docs/program/redis.md");
         assertThat(client.ask("PING")).isEqualTo("+PONG");
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the examples of docs/clients.md with existing tools and libraries in their default configuration. */
+/** Runs the examples of docs/program/clients.md with existing tools and libraries in their default configuration. */
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 @LongTest

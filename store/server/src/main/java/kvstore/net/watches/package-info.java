@@ -4,7 +4,7 @@
  *
  * <p><b>Threads.</b> Writers never wait for a watcher.
  *
- * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ * <p><b>Internal</b>, except for the types that {@code docs/program/api.md} lists.
  */
 @NullMarked
 package kvstore.net.watches;
