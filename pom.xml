@@ -47,7 +47,7 @@
     <module>client</module>
     <module>kafka-streams</module>
     <module>cli</module>
-    <module>store/admin</module>
+    <module>cli/admin</module>
     <module>benchmarks</module>
     <module>course/crash-lab</module>
     <module>course/site</module>

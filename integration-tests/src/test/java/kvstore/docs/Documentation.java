@@ -29,11 +29,12 @@ final class Documentation {
     /** The README files of the project and its modules, the changelog, and everything in {@code docs}. */
     static List<Page> pages() throws IOException {
         List<Path> files = new ArrayList<>();
-        Stream.concat(directoriesIn(root()).stream(), directoriesIn(root().resolve("store")).stream())
-                .map(directory -> directory.resolve("README.md"))
+        Project.modules().stream()
+                .map(module -> module.resolve("README.md"))
                 .filter(Files::exists)
                 .forEach(files::add);
         files.add(root().resolve("README.md"));
+        files.add(root().resolve("store/README.md"));
         files.add(root().resolve("CHANGELOG.md"));
         try (Stream<Path> below = Files.walk(root().resolve("docs"))) {
             below.filter(file -> file.toString().endsWith(".md")).forEach(files::add);

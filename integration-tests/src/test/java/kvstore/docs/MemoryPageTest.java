@@ -23,7 +23,8 @@ class MemoryPageTest {
 
     @Test
     void pagePrintsThePlan() throws IOException {
-        assertThat(Files.readString(Project.root().resolve("docs/operate/memory.md")).replace("\r", ""))
+        assertThat(Files.readString(Project.root().resolve("docs/operate/memory.md"))
+                        .replace("\r", ""))
                 .contains(table(MemoryPlan::ofServer), table(MemoryPlan::ofNode), table(MemoryPlan::ofDirectMemory));
     }
 
@@ -32,7 +33,7 @@ class MemoryPageTest {
         List<String> readers = new ArrayList<>();
         for (Path module : Project.modules()) {
             Path sources = module.resolve("src/main/java");
-            if (Project.relative(module).matches("store/.*|cli") && Files.isDirectory(sources)) {
+            if (Project.relative(module).matches("store/.*|cli(/.*)?") && Files.isDirectory(sources)) {
                 try (Stream<Path> files = Files.walk(sources)) {
                     for (Path file : files.filter(Files::isRegularFile).toList()) {
                         if (Files.readString(file).contains(".maxMemory()")) {

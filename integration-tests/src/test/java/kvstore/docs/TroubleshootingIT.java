@@ -33,7 +33,7 @@ class TroubleshootingIT {
             "store/client",
             "store/server",
             "store/redis",
-            "store/admin",
+            "cli/admin",
             "week5-hashing",
             "store/sharded",
             "week6-replication",

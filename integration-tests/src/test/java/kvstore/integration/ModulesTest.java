@@ -55,11 +55,21 @@ class ModulesTest {
     @ParameterizedTest
     @MethodSource("storeAndLibraries")
     void mainCodeOfTheStoreDependsOnNoWeek(String module) throws Exception {
-        List<String> allowed =
-                new ArrayList<>(List.of("kvstore-api", module.equals("store/admin") ? "cli" : "kvstore-embedded"));
+        List<String> allowed = new ArrayList<>(List.of("kvstore-api", "kvstore-embedded"));
         storeAndLibraries().forEach(other -> allowed.add(other.replaceFirst(".*/", "")));
 
         assertThat(dependencies(module, MAIN)).isSubsetOf(allowed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("storeAndLibraries")
+    void notEvenATestOfTheStoreDependsOnTheCommandLine(String module) throws Exception {
+        assertThat(dependencies(module, "")).doesNotContain("cli", "admin");
+    }
+
+    @Test
+    void commandsForServersDependOnNoWeekDirectly() throws Exception {
+        assertThat(dependencies("cli/admin", MAIN)).contains("cli").doesNotContainAnyElementsOf(weeks());
     }
 
     @ParameterizedTest

@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * <pre>
  * docs/README.md                docs/index.html        a page
- * docs/course/glossary.md              docs/course/glossary.html
+ * docs/course/glossary.md       docs/course/glossary.html
  * docs/compare/compare.md       docs/compare/compare.md.html, because compare.html already exists
  * docs/compare/compare.svg      unchanged              images and HTML files
  * common/src/…/Disk.java        common/src/…/Disk.java.html    a source file

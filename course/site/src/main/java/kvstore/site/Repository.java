@@ -52,8 +52,10 @@ record Repository(Path root) {
         Set<String> pages = new TreeSet<>();
         pages.add(FIRST_PAGE);
         addReadmes("", pages);
-        if (isDirectory("store")) {
-            addReadmes("store/", pages);
+        for (String parent : List.of("store", "cli")) {
+            if (isDirectory(parent)) {
+                addReadmes(parent + "/", pages);
+            }
         }
         for (String file : below("docs")) {
             if (file.endsWith(".md")) {

@@ -31,7 +31,8 @@ class SiteTest {
                 .with("docs/course/glossary.md", "# Glossary\n");
 
         assertThat(repository.article("docs/index.html"))
-                .contains("href=\"week1/index.html#a-part\"", "href=\"course/glossary.html\"", "href=\"../index.html\"");
+                .contains(
+                        "href=\"week1/index.html#a-part\"", "href=\"course/glossary.html\"", "href=\"../index.html\"");
         assertThat(repository.site().problems()).isEmpty();
     }
 

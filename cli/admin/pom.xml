@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>admin</artifactId>
-  <name>Store: commands for servers and clusters</name>
+  <name>Command line: commands for servers and clusters</name>
 
   <dependencies>
     <dependency>

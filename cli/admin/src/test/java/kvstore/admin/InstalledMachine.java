@@ -19,6 +19,7 @@ import kvstore.base.FileTree;
 import kvstore.cli.Main;
 import kvstore.cli.Run;
 import kvstore.ports.FreePorts;
+import kvstore.repeat.Project;
 import kvstore.waiting.Eventually;
 
 /**
@@ -26,7 +27,7 @@ import kvstore.waiting.Eventually;
  * systemd's programs.
  */
 final class InstalledMachine {
-    private static final Path PACKAGES = Path.of("../packages");
+    private static final Path PACKAGES = Project.root().resolve("packages");
     private static final int LOG_PORT_DISTANCE = 200;
 
     private final Path root;
@@ -45,7 +46,7 @@ final class InstalledMachine {
         writeJar(root.resolve("usr/lib/kv.jar"));
         for (String options : new String[] {"command.options", "server.options", "node.options"}) {
             Files.copy(
-                    Path.of("src/main/resources/kvstore/jvm", options),
+                    Project.root().resolve("cli/src/main/resources/kvstore/jvm").resolve(options),
                     root.resolve("usr/lib").resolve(options));
         }
         try (InputStream script = requireNonNull(InstalledMachine.class.getResourceAsStream("systemctl"))) {
