@@ -25,7 +25,7 @@ import javassist.bytecode.MethodInfo;
 import javassist.bytecode.SignatureAttribute;
 
 /**
- * Writes a jar with the signatures of the types that docs/program/api.md lists, for .ci/api. Omits members that are deprecated
+ * Writes a jar with the signatures of the types in docs/program/api.md, for .ci/api. Omits members that are deprecated
  * or that name an internal type. Arguments: the page, the jar to write, and the jars or class directories to read.
  */
 final class ApiSignatures {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of {@code docs/operate/install.md} on guests with a real systemd. The switch is the operator's machine. */
+/** Runs the commands of {@code docs/operate/install.md} on guests with systemd. The switch is the operator's machine. */
 @LongTest
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class SystemdIT {

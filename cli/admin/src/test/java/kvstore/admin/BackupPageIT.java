@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of {@code docs/operate/backup.md} with other addresses and directories, and checks the resulting data. */
+/** Runs the commands of {@code docs/operate/backup.md} with other addresses and directories, and checks the data. */
 @Timeout(300)
 @LongTest
 class BackupPageIT {
