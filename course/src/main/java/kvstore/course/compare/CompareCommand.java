@@ -35,6 +35,7 @@ import kvstore.course.compare.engines.Comparison;
 import kvstore.course.compare.engines.ComparisonResult;
 import kvstore.course.compare.engines.Contender;
 import kvstore.course.compare.engines.EarlierResults;
+import kvstore.course.compare.engines.JavaOptions;
 import kvstore.course.compare.engines.Lineup;
 import kvstore.course.compare.engines.LoadSettings;
 import kvstore.course.compare.engines.Probe;
@@ -274,8 +275,7 @@ public final class CompareCommand extends Subcommand {
         EarlierResults earlier = baseline == null ? null : EarlierResults.read(baseline, load, lineup.contenders());
         place.removeLeftOvers("a comparison", told -> context.note("kv: " + told));
         List<Contender> compared = withLibraries(lineup.contenders(), place.path());
-        String variable = context.environment().variable("KV_JAVA_OPTS");
-        List<String> javaOptions = variable == null ? List.of() : List.of(variable.split("\\s+", -1));
+        List<String> javaOptions = JavaOptions.choose(load, compared, context.environment()::variable);
         Duration timeLimit =
                 runs == null ? TIME_PER_CONTENDER.multipliedBy(compared.size()) : ChronoUnit.FOREVER.getDuration();
         ComparisonOutput output =

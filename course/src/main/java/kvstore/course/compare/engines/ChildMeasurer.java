@@ -32,17 +32,8 @@ final class ChildMeasurer implements Comparison.Measurer {
         this.libraries = libraries;
         Files.writeString(own.resolve(MeasuredProcess.LOAD), Json.write(load));
         List<String> flags = new ArrayList<>(javaOptions);
-        flags.removeIf(option -> !isTuningOption(option));
         flags.addAll(LiveHeap.JVM_FLAGS);
         this.session = new ChildSession(child(MeasuredProcess.class, flags));
-    }
-
-    /**
-     * Whether a JVM option tunes the heap, the collector, the compiler or assertions. Agents, logs and system properties do
-     * not: they may name a port or a file that this process holds, or a password that must not appear in a report.
-     */
-    static boolean isTuningOption(String option) {
-        return option.matches("-X(?!log|run).*|-[ed]a(:.*)?");
     }
 
     private ChildJvm child(Class<?> main, List<String> javaOptions) {

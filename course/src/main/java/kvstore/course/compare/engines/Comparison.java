@@ -106,7 +106,7 @@ public final class Comparison {
      *
      * @param runs the number of runs, if the time allows
      * @param timeLimit after this time no further run begins, once there are enough for a finding
-     * @param javaOptions the user's JVM options, of which the contenders get those that tune the JVM
+     * @param javaOptions see {@link JavaOptions#choose}
      */
     public ComparisonResult run(int runs, Duration timeLimit, List<String> javaOptions) throws IOException {
         // A killed process leaves its unpacked native libraries behind. The stores' disk may not allow executables.

@@ -70,7 +70,9 @@ public final class MeasuredProcess implements Comparison.Measurer {
     /** Counting comes between the warm-up runs, because its wrappers and traces make the JIT discard compiled code. */
     @Override
     public Preparation prepare() throws IOException {
-        warmUp();
+        if (!ContenderRun.javaArguments().containsAll(JavaOptions.FOR_SHORT_RUNS)) {
+            warmUp(); // the quick compiler needs only the second
+        }
         for (int size : contender.isLocal() ? load.sizes() : List.<Integer>of()) {
             Path own = newDirectory();
             counts.add(CountingRun.count(setup.with(load.at(size)), own));
@@ -81,7 +83,7 @@ public final class MeasuredProcess implements Comparison.Measurer {
                 counts,
                 wrongInWarmUp,
                 ContenderRun.javaArguments().stream()
-                        .filter(ChildMeasurer::isTuningOption)
+                        .filter(JavaOptions::isTuning)
                         .toList());
     }
 

@@ -141,7 +141,8 @@ sealed interface Metric {
             return switch (this) {
                 case HEAP -> Threshold.ofCount(NOTICED_MB);
                 case COLD_GET -> Threshold.ofTime(0);
-                case LONGEST_PUT, RECOVERY -> Threshold.ofTime(NOTICED_MILLIS);
+                case LONGEST_PUT -> Threshold.ofSteadyTime(NOTICED_MILLIS);
+                case RECOVERY -> Threshold.ofTime(NOTICED_MILLIS);
             };
         }
 
@@ -192,7 +193,7 @@ sealed interface Metric {
 
         @Override
         public Threshold threshold() {
-            return Threshold.ofMeanTime();
+            return Threshold.ofSteadyTime(0);
         }
 
         @Override

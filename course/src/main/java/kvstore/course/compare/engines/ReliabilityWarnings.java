@@ -43,6 +43,10 @@ final class ReliabilityWarnings {
             warnings.add("assertions were on, which makes everything slower: start Java without -ea"
                     + " (KV_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS).");
         }
+        if (outcome.javaOptions().equals(JavaOptions.FOR_SHORT_RUNS)
+                && JavaOptions.areShortRuns(outcome.load(), outcome.contenders())) {
+            return;
+        }
         outcome.done().stream()
                 .flatMap(run -> run.found().javaArguments().stream())
                 .filter(argument -> argument.equals("-Xint") || argument.startsWith("-XX:TieredStopAtLevel"))

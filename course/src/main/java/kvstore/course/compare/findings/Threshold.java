@@ -15,11 +15,11 @@ public record Threshold(double factor, double minDifference, int minRounds) {
     public static final int TIMED_ROUNDS = 3;
 
     public static final String LEGEND =
-            "A mean time is a finding if it differs by half, and any other time if it differs twofold. Each of at least"
+            "A mean time or the longest put is a finding if it differs by half, and any other time if it differs twofold. Each of at least"
                     + " three runs must differ by a quarter. Other outcomes need to differ by a quarter.";
 
     private static final double CLEAR = 1.25;
-    private static final double LARGE_MEAN = 1.5;
+    private static final double LARGE_STEADY = 1.5;
     private static final double LARGE = 2;
 
     /** For a number that hardly varies between rounds. */
@@ -31,9 +31,9 @@ public record Threshold(double factor, double minDifference, int minRounds) {
         return new Threshold(LARGE, minDifference, TIMED_ROUNDS);
     }
 
-    /** For the mean of many operations, which varies less than the time of a few. */
-    public static Threshold ofMeanTime() {
-        return new Threshold(LARGE_MEAN, 0, TIMED_ROUNDS);
+    /** For the mean of many operations, or a flush of a fixed size. These vary less than a few short operations. */
+    public static Threshold ofSteadyTime(double minDifference) {
+        return new Threshold(LARGE_STEADY, minDifference, TIMED_ROUNDS);
     }
 
     /** Returns whether one series is clearly below another. Each has one value per round. */
