@@ -161,6 +161,7 @@ class FiguresTest {
         "README.md, ## Performance",
         "docs/benchmarks/README.md, # Benchmarks",
         "docs/benchmarks/clusters.md, # Cluster and server",
+        "docs/benchmarks/weeks.md, # Benchmarks of weeks",
         "docs/benchmarks/report.md, ## Parts"
     })
     void eachGeneratedTableNamesTheCommitAndTheDateOfItsRun(String page, String firstHeading) throws IOException {
