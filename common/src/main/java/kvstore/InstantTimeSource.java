@@ -15,6 +15,11 @@ record InstantTimeSource(InstantSource clock) implements TimeSource {
     }
 
     @Override
+    public long steadyMillis() {
+        return clock.millis();
+    }
+
+    @Override
     public void sleep(long millis) {
         // Waiting would not advance a test's clock.
     }

@@ -44,6 +44,11 @@ public interface TimeSource {
     /** Like {@link System#nanoTime}. */
     long steadyNanos();
 
+    /** Returns {@link #steadyNanos} in milliseconds. A clock that can jump by over 292 years must override this. */
+    default long steadyMillis() {
+        return Math.floorDiv(steadyNanos(), 1_000_000);
+    }
+
     /**
      * Returns the time for which the machine has been suspended and {@link #steadyNanos} has stopped, from an arbitrary
      * origin. It is constant if that is unknown.

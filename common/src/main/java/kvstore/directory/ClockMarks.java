@@ -68,6 +68,11 @@ public final class ClockMarks {
         }
 
         @Override
+        public long steadyMillis() {
+            return source.steadyMillis();
+        }
+
+        @Override
         public long suspendedMillis() {
             return source.suspendedMillis();
         }

@@ -61,7 +61,7 @@ final class StoreClock implements Closeable {
     /** The last reading of this clock, before pauses, and the monotonic time of that reading. Guarded by this. */
     private long followedMillis;
 
-    private long followedNanos;
+    private long followedSteadyMillis;
 
     /** The last result of {@link TimeSource#suspendedMillis}. Guarded by this. */
     private long suspendedMillis;
@@ -104,7 +104,7 @@ final class StoreClock implements Closeable {
         this.lagMillis = file.lagMillis();
         this.recordedLagMillis = file.lagMillis();
         this.leadMillis = file.leadMillis();
-        this.followedNanos = source.steadyNanos();
+        this.followedSteadyMillis = source.steadyMillis();
     }
 
     static StoreClock open(DataDirectory directory, TimeSource source) throws IOException {
@@ -163,8 +163,8 @@ final class StoreClock implements Closeable {
     private synchronized long lookCloser(long earlierWall) {
         // A reading from before a step, made by a thread that then waited for the lock, must not undo that step.
         long wall = isStep(earlierWall - said - lagMillis, MAX_CORRECTED_MILLIS) ? source.wallMillis() : earlierWall;
-        long nanos = source.steadyNanos();
-        long elapsed = TimeUnit.NANOSECONDS.toMillis(nanos - followedNanos);
+        long steady = source.steadyMillis();
+        long elapsed = steady - followedSteadyMillis;
         long tolerance = MAX_CORRECTED_MILLIS + elapsed / DRIFT_DIVISOR;
         long now = followedMillis + elapsed;
         if (wall - now - lagMillis > tolerance) {
@@ -182,7 +182,7 @@ final class StoreClock implements Closeable {
             warned = false;
         }
         followedMillis = now;
-        followedNanos = nanos;
+        followedSteadyMillis = steady;
         said = Math.max(said, now);
         return said;
     }

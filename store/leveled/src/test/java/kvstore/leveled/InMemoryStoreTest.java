@@ -57,6 +57,18 @@ class InMemoryStoreTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2330", "3030", "9999"})
+    void aStepOfAnyLengthCounts(String year) throws IOException {
+        try (KeyValueStore store = StorageEngine.named("leveled").open(DIRECTORY, options)) {
+            store.put(KEY, KEY, Duration.ofHours(1));
+
+            now = Instant.parse(year + "-01-01T00:00:00Z");
+
+            assertThat(store.get(KEY)).isNull();
+        }
+    }
+
     @Test
     void expiredKeyStaysExpiredWhenTheClockIsSetBack() throws IOException {
         try (KeyValueStore store = StorageEngine.named("leveled").open(DIRECTORY, options)) {
