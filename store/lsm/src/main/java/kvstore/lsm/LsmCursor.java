@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  * until it is closed.
  */
 final class LsmCursor implements Cursor {
+    /** After the first entry, only a gap of this many tombstones is cached, or a long scan would flood the cache. */
+    private static final int LONG_GAP = 128;
+
+    private final LsmReadPoint point;
+    private final KeyRange range;
+    private final boolean descending;
+    private final boolean isTraced;
     private final ReadView view;
     private final ReadTime time;
     private final WritePath writes;
@@ -26,8 +33,14 @@ final class LsmCursor implements Cursor {
     private boolean onEntry;
     private boolean closed;
 
-    private LsmCursor(EntryCursor entries, LsmReadPoint point, WritePath writes) {
-        this.entries = entries;
+    private LsmCursor(LsmReadPoint point, KeyRange range, boolean descending, WritePath writes, @Nullable Trace trace) {
+        this.entries = trace == null // a trace shows all tombstones
+                ? new RunSkippingCursor(point, range, descending, writes.deletedRuns(), null)
+                : point.view().scan(range, point.sequence(), descending, trace);
+        this.point = point;
+        this.range = range;
+        this.descending = descending;
+        this.isTraced = trace != null;
         this.view = point.view();
         this.time = point.time();
         this.writes = writes;
@@ -37,10 +50,7 @@ final class LsmCursor implements Cursor {
     static LsmCursor open(
             LsmReadPoint point, KeyRange range, boolean descending, WritePath writes, @Nullable Trace trace) {
         try {
-            EntryCursor entries = trace == null // a trace shows all tombstones
-                    ? new RunSkippingCursor(point, range, descending, writes.deletedRuns())
-                    : point.view().scan(range, point.sequence(), descending, trace);
-            return new LsmCursor(entries, point, writes);
+            return new LsmCursor(point, range, descending, writes, trace);
         } catch (RuntimeException | Error e) {
             point.view().release();
             throw e;
@@ -62,12 +72,25 @@ final class LsmCursor implements Cursor {
         if (entries instanceof RunSkippingCursor start) {
             return first(start);
         }
-        while (nextLive()) {
-            if (acceptUnlessExpired()) {
-                return true;
+        for (int tombstones = 0; entries.next(); ) {
+            if (!entries.isTombstone()) {
+                if (acceptUnlessExpired()) {
+                    return true;
+                }
+            } else if (++tombstones == LONG_GAP && !isTraced) {
+                return crossGap();
             }
         }
         return false;
+    }
+
+    /** Continues from the current tombstone as if the scan started there. */
+    private boolean crossGap() throws IOException {
+        byte[] key = copy(entries.keyArray(), entries.keyOffset(), entries.keyLength());
+        KeyRange rest = descending ? range.before(key) : range.after(key);
+        RunSkippingCursor gap = new RunSkippingCursor(point, rest, descending, writes.deletedRuns(), entries);
+        entries = gap;
+        return first(gap);
     }
 
     /** Finds the first entry. A separate method keeps this work out of the hot loop of a long scan. */

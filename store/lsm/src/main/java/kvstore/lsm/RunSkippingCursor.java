@@ -7,7 +7,7 @@ import kvstore.sorted.EntryCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a scan up to its first live entry. Seeks past the tombstones that {@link DeletedRuns} has cached, returns
+ * The part of a scan from its start, or from a long gap, up to the next live entry. Seeks past the tombstones that {@link DeletedRuns} has cached, returns
  * the other tombstones, and reports them to that cache. The scan then continues with {@link #finish}.
  */
 final class RunSkippingCursor extends EntryCursor {
@@ -28,13 +28,15 @@ final class RunSkippingCursor extends EntryCursor {
     /** The part of the range up to the last lookup. */
     private @Nullable KeyRange visited;
 
-    RunSkippingCursor(LsmReadPoint point, KeyRange range, boolean descending, DeletedRuns runs) {
+    /** @param begun the cursor of a scan that has reached the start of the range, or {@code null} to open one */
+    RunSkippingCursor(
+            LsmReadPoint point, KeyRange range, boolean descending, DeletedRuns runs, @Nullable EntryCursor begun) {
         this.point = point;
         this.range = range;
         this.descending = descending;
         this.runs = runs;
         this.version = new DeletedRuns.Version(point.sequence(), point.view().generation());
-        this.entries = scan(runs.trim(range, descending, version));
+        this.entries = begun == null ? scan(runs.trim(range, descending, version)) : begun;
     }
 
     @Override

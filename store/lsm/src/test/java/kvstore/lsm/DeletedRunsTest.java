@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.Test;
 class DeletedRunsTest {
     private static final KeyRange ALL = KeyRange.all();
     private static final KeyRange FIRST_50 = KeyRange.of(null, key(50));
+
+    private static final DeletedRuns.Version LATEST = new DeletedRuns.Version(Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final DeletedRuns runs = new DeletedRuns();
 
@@ -174,6 +177,49 @@ class DeletedRunsTest {
                 first(store, 0);
             }
             assertThat(writer.get()).isTrue();
+        }
+    }
+
+    @Test
+    void wholeScansAcrossLongGapsMatchAModelAndCacheThoseGaps() throws Exception {
+        Random random = new Random(Setting.seed());
+        NavigableSet<Integer> live = new TreeSet<>(List.of(0, 1_999));
+        try (KeyValueStore store = open()) {
+            for (int i = 0; i < 2_000; i++) {
+                store.write(live.contains(i) ? new WriteBatch().put(key(i), key(i)) : new WriteBatch().delete(key(i)));
+            }
+            for (int step = 0; step < 200; step++) {
+                assertThat(keys(store.scan(ALL))).containsExactlyElementsOf(live);
+                assertThat(keys(store.scanReverse(ALL))).containsExactlyElementsOf(live.reversed());
+                if (step == 0) {
+                    assertThat(runsOf(store)
+                                    .trim(KeyRange.of(key(500), key(1_500)), false, LATEST)
+                                    .isEmpty())
+                            .isTrue();
+                }
+                int changed = random.nextInt(2_000);
+                if (live.size() > 5) {
+                    changed = List.copyOf(live).get(random.nextInt(live.size()));
+                    live.remove(changed);
+                    store.delete(key(changed));
+                } else {
+                    live.add(changed);
+                    store.put(key(changed), key(changed));
+                }
+            }
+        }
+    }
+
+    private static DeletedRuns runsOf(KeyValueStore store) throws ReflectiveOperationException {
+        Field writes = LsmStore.class.getDeclaredField("writes");
+        writes.setAccessible(true);
+        return ((WritePath) writes.get(store)).deletedRuns();
+    }
+
+    private static List<Integer> keys(Cursor cursor) {
+        try (var entries = cursor.stream()) {
+            return entries.map(entry -> Integer.parseInt(new String(entry.getKey(), UTF_8)) - 10_000)
+                    .toList();
         }
     }
 
