@@ -94,7 +94,8 @@ public interface KeyValueStore extends Reader, Closeable {
     /**
      * Runs the body in a transaction, commits it, and returns the body's result. After a conflict, runs the body again;
      * this process's transactions that update the same key then take turns. Any other exception is propagated without a
-     * retry, so a transaction never commits twice. If the body throws, nothing is written.
+     * retry, so a transaction never commits twice. If the body throws, nothing is written. An {@link java.io.UncheckedIOException}
+     * of the body, as from a typed map, is replaced by its cause. Only an {@link UnknownOutcome} may have committed.
      *
      * @param timeout the limit for all attempts together, including the waits between them
      * @throws TransactionTimeoutException if no attempt reached its commit in time; nothing was written
@@ -103,10 +104,10 @@ public interface KeyValueStore extends Reader, Closeable {
             throws IOException {
         Objects.requireNonNull(body, "body");
         return Retries.run(timeout, retries -> {
-            if (retries.isRetrying()) {
-                TransactionCounters.countRetry(this);
-            }
             try (StoreTransaction transaction = beginTransaction(retries.remaining())) {
+                if (retries.isRetrying()) {
+                    TransactionCounters.countRetry(this, transaction);
+                }
                 T result = retries.runBody(body, transaction);
                 transaction.commit();
                 return result;

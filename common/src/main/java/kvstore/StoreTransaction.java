@@ -81,7 +81,7 @@ public interface StoreTransaction extends Reader, Closeable {
      *
      * @throws ConflictException if data that the transaction read have changed; nothing was written
      * @throws TransactionTimeoutException if the timeout elapsed before the store began to write; nothing was written
-     * @throws IOException after any other failure; as for a failed write, the outcome may be unknown
+     * @throws IOException after any other failure; nothing was written, unless it is an {@link UnknownOutcome}
      */
     void commit() throws IOException;
 

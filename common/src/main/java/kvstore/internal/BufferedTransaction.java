@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * The store validates those ranges and applies the writes in {@link KeyValueStore#writeIf}.
  */
 final class BufferedTransaction implements StoreTransaction {
+    /** Bounds the buffers and server-side scans of abandoned iterators, whose cursors stay open until the end. */
+    private static final int MAX_ACTIVE_CURSORS = 16;
+
     /** Replaced only by {@link #commitThrough}, before the first use. */
     private KeyValueStore store;
 
@@ -145,7 +148,7 @@ final class BufferedTransaction implements StoreTransaction {
             WriteBatchInternal.operations(writes.batch()).commitBy(deadline);
             store.writeIf(new ReadSet(snapshot, reads.merged()), writes.batch());
         } catch (ConflictException e) {
-            TransactionCounters.countConflict(store);
+            TransactionCounters.countConflict(identity());
             throw e;
         }
     }
@@ -204,15 +207,18 @@ final class BufferedTransaction implements StoreTransaction {
     void checkNotReserved() throws ConflictException {
         for (ReadSet.Read read : reads.merged()) {
             if (RetryQueue.isReserved(queueOf(read)) && writes.changes(read.range())) {
-                TransactionCounters.countConflict(store);
+                TransactionCounters.countConflict(identity());
                 throw new ConflictException(read.range());
             }
         }
     }
 
-    /** Uses only the start of the range, because the end of a scan varies with the data. */
     private RetryQueue.Key queueOf(ReadSet.Read read) {
-        return new RetryQueue.Key(source.identity(store), KeyRange.only(KeyRanges.start(read.range())));
+        return new RetryQueue.Key(identity(), reads.originOf(read.range()));
+    }
+
+    Object identity() {
+        return source.identity(store);
     }
 
     /**
@@ -332,6 +338,9 @@ final class BufferedTransaction implements StoreTransaction {
             TransactionCursor cursor = new TransactionCursor(
                     BufferedTransaction.this, snapshot, writes, range, descending, validated ? reads : null);
             openCursors.add(cursor);
+            if (openCursors.size() > MAX_ACTIVE_CURSORS) {
+                openCursors.get(openCursors.size() - MAX_ACTIVE_CURSORS - 1).suspend();
+            }
             return cursor;
         }
     }

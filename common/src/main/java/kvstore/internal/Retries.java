@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -12,6 +14,7 @@ import kvstore.KeyRange;
 import kvstore.StoreTransaction;
 import kvstore.TransactionTimeoutException;
 import kvstore.codec.Deadline;
+import kvstore.io.internal.Uninterruptible;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +26,11 @@ public final class Retries {
     private static final long MIN_BACKOFF_NANOS = 10_000;
     private static final long MAX_BACKOFF_NANOS = 100_000_000;
 
+    /** How long an interrupted thread still retries, so that its cleanup survives a conflict. */
+    private static final Duration GRACE = Duration.ofSeconds(3);
+
     private final Deadline deadline;
+    private @Nullable Deadline grace;
     private Duration remaining;
     private long backoffNanos;
     private boolean retrying;
@@ -85,7 +92,7 @@ public final class Retries {
         return remaining;
     }
 
-    /** Runs the body of {@code transact}. Unwraps a conflict or timeout that a typed map or a stream has thrown. */
+    /** Runs the body of {@code transact}. Unwraps a failure that a typed map or a stream has thrown. */
     public <T extends @Nullable Object> T runBody(StoreTransaction.Body<T> body, StoreTransaction begun)
             throws IOException {
         try {
@@ -99,13 +106,9 @@ public final class Retries {
             }
             return result;
         } catch (UncheckedIOException e) {
-            if (e.getCause() instanceof ConflictException conflict) {
-                throw conflict;
-            }
-            if (e.getCause() instanceof TransactionTimeoutException timeout && deadline.remainingNanos() <= 0) {
-                throw timeout;
-            }
-            throw e;
+            IOException cause = Objects.requireNonNull(e.getCause());
+            Arrays.stream(e.getSuppressed()).forEach(cause::addSuppressed);
+            throw cause;
         }
     }
 
@@ -113,19 +116,18 @@ public final class Retries {
         KeyRange changed = conflict.range().orElse(null);
         RetryQueue.Key key = transaction == null || changed == null ? null : transaction.queueFor(changed);
         transaction = null; // its writes need not stay in memory during the wait
-        try {
-            if (key != null && (turn == null || !turn.key.equals(key))) {
-                endTurn();
-                turn = RetryQueue.join(key);
-                turn.await(deadline);
-                return;
-            }
+        if (key != null && (turn == null || !turn.key.equals(key))) {
+            endTurn();
+            RetryQueue.Turn joined = RetryQueue.join(key);
+            turn = joined;
+            await(joined::await);
+        } else {
             if (key != null && turn != null) {
                 turn.reserve();
             }
-            backOff();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            await(this::backOff);
+        }
+        if (grace != null && grace.remainingNanos() <= 0) {
             InterruptedIOException interrupted =
                     new InterruptedIOException("interrupted before a transaction was retried; nothing was written");
             interrupted.initCause(conflict);
@@ -133,13 +135,30 @@ public final class Retries {
         }
     }
 
+    private interface Wait {
+        void until(Deadline limit) throws InterruptedException;
+    }
+
+    /** An interrupt starts the grace period, and stays set. */
+    private void await(Wait wait) {
+        var _ = Uninterruptible.await(() -> {
+            try {
+                wait.until(grace != null && grace.remainingNanos() < deadline.remainingNanos() ? grace : deadline);
+                return true;
+            } catch (InterruptedException e) {
+                grace = grace == null ? Deadline.after(GRACE) : grace;
+                throw e;
+            }
+        });
+    }
+
     /** Starts at the duration of an attempt: microseconds in an embedded store, and milliseconds in a cluster. */
-    private void backOff() throws InterruptedException {
+    private void backOff(Deadline limit) throws InterruptedException {
         long remainingNanos = deadline.remainingNanos();
         long attemptNanos = TimeUnit.NANOSECONDS.convert(remaining) - remainingNanos;
         backoffNanos = Math.clamp(backoffNanos == 0 ? attemptNanos : 2 * backoffNanos, 1, MAX_BACKOFF_NANOS);
         long nanos = ThreadLocalRandom.current().nextLong(MIN_BACKOFF_NANOS + backoffNanos);
-        LockSupport.parkNanos(Math.min(nanos, remainingNanos));
+        LockSupport.parkNanos(Math.min(nanos, limit.remainingNanos()));
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

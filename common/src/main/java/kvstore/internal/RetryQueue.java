@@ -37,7 +37,7 @@ final class RetryQueue {
     private int members;
 
     /** @param store see {@link Transactions.SnapshotSource#identity} */
-    record Key(Object store, KeyRange firstKey) {}
+    record Key(Object store, KeyRange origin) {}
 
     private RetryQueue() {}
 

@@ -38,6 +38,9 @@ final class TransactionCursor implements Cursor {
     private int part = -1;
     private @Nullable Cursor stored;
 
+    /** The snapshot's last key in the current part; {@code null} between parts. */
+    private byte @Nullable [] lastStored;
+
     /** The key of {@link #stored}, if that entry has not been consumed yet. */
     private byte @Nullable [] nextStored;
 
@@ -73,6 +76,9 @@ final class TransactionCursor implements Cursor {
         this.nextWrite = writes.next(range, descending, null, sequence);
         if (descending) {
             Collections.reverse(parts);
+        }
+        if (descending && reads != null) {
+            reads.addReverseScan(range);
         }
     }
 
@@ -123,19 +129,34 @@ final class TransactionCursor implements Cursor {
 
     /** Returns the snapshot's next key without consuming it, or {@code null} after the last part. */
     private byte @Nullable [] peekStored() throws IOException {
-        while (nextStored == null && (stored != null || part + 1 < parts.size())) {
-            if (stored == null) {
-                KeyRange next = parts.get(part + 1);
-                stored = descending ? snapshot.scanReverse(next) : snapshot.scan(next);
+        while (nextStored == null && (stored != null || lastStored != null || part + 1 < parts.size())) {
+            if (stored == null && lastStored != null) {
+                stored = scan(
+                        descending
+                                ? parts.get(part).before(lastStored)
+                                : parts.get(part).after(lastStored));
+            } else if (stored == null) {
+                stored = scan(parts.get(part + 1));
                 part++;
             }
-            if (stored.next()) {
-                nextStored = stored.key();
-            } else {
+            nextStored = stored.next() ? stored.key() : null;
+            lastStored = nextStored;
+            if (nextStored == null) {
                 closeStored();
             }
         }
         return nextStored;
+    }
+
+    private Cursor scan(KeyRange keys) throws IOException {
+        return descending ? snapshot.scanReverse(keys) : snapshot.scan(keys);
+    }
+
+    /** Closes the snapshot's cursor. A later call opens another at the same position. */
+    void suspend() throws IOException {
+        if (lastStored != null) {
+            closeStored();
+        }
     }
 
     private void recordEmptyParts() {
@@ -201,7 +222,21 @@ final class TransactionCursor implements Cursor {
     }
 
     private Cursor storedEntry() {
-        return Objects.requireNonNull(stored);
+        try {
+            if (stored == null) {
+                KeyRange rest = descending
+                        ? KeyRange.of(
+                                null,
+                                KeyRange.only(Objects.requireNonNull(lastStored))
+                                        .to())
+                        : KeyRange.of(lastStored, null);
+                stored = scan(parts.get(part).intersection(rest));
+                stored.next();
+            }
+            return stored;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
     }
 
     private void checkOnEntry() {

@@ -1,8 +1,10 @@
 package kvstore.internal;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.ReadSet.Read;
@@ -18,6 +20,9 @@ final class TransactionReads {
 
     /** {@code null} until the first scan, because most transactions only get keys. */
     private @Nullable KeyRangeSet scanned;
+
+    /** For each descending scan, the keys above its range. */
+    private final Set<KeyRange> aboveReverseScans = new HashSet<>();
 
     /** Records a key of a get or scan, unless that would exceed the limit. */
     void addKey(byte[] key, boolean found) {
@@ -48,6 +53,16 @@ final class TransactionReads {
             scanned = new KeyRangeSet();
         }
         scanned.add(range);
+    }
+
+    void addReverseScan(KeyRange range) {
+        aboveReverseScans.add(KeyRange.of(range.to(), null));
+    }
+
+    /** Identifies a merged read by the bound at which its scan started, because the other bound varies with the data. */
+    KeyRange originOf(KeyRange read) {
+        KeyRange above = KeyRange.of(read.to(), null);
+        return aboveReverseScans.contains(above) ? above : KeyRange.only(KeyRanges.start(read));
     }
 
     /** Returns the reads as disjoint ranges. */

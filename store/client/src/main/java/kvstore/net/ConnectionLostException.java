@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when the connection to a server is lost or cannot be established. */
-public final class ConnectionLostException extends IOException {
+public class ConnectionLostException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final boolean sent;

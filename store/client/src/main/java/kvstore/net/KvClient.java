@@ -408,7 +408,7 @@ public final class KvClient implements ClusterStore {
     public StoreStats stats() {
         checkOpen();
         Request.Builder request = Request.newBuilder().setStats(Stats.getDefaultInstance());
-        return ReplyDecoder.awaitUnchecked(ask(request.build(), null, true, ReplyDecoder::stats));
+        return ReplyDecoder.awaitUnchecked(ask(request.build(), null, true, route::stats));
     }
 
     /** @throws UnsupportedOperationException always, because the files are on the server */

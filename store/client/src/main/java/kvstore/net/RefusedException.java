@@ -4,7 +4,7 @@ import java.io.IOException;
 import kvstore.net.v1.Failure;
 
 /** Thrown when a server replies with a failure. The message comes from the server and suggests a remedy. */
-public final class RefusedException extends IOException {
+public class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final Failure.Reason reason;

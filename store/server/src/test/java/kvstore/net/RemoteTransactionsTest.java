@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,10 @@ import kvstore.ReadSet;
 import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
+import kvstore.UnknownOutcome;
 import kvstore.WriteBatch;
+import kvstore.net.link.Failures;
+import kvstore.net.v1.Failure;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
@@ -40,6 +44,8 @@ import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Transactions and range deletion of a client: what it sends, and how it reports failures. */
 @Timeout(300)
@@ -58,6 +64,7 @@ class RemoteTransactionsTest {
         volatile UnaryOperator<HelloReply.Builder> hello = UnaryOperator.identity();
         volatile BiConsumer<Request, Consumer<Reply>> onWrite = this::apply;
         volatile BiConsumer<Request, Consumer<Reply>> onGet = this::apply;
+        volatile UnaryOperator<CompletableFuture<Snapshot>> onSnapshot = UnaryOperator.identity();
 
         void apply(Request write, Consumer<Reply> answer) {
             served.service.ask(List.of(write), answer);
@@ -86,7 +93,7 @@ class RemoteTransactionsTest {
 
         @Override
         public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
-            return served.service.snapshot(forwarded);
+            return onSnapshot.apply(served.service.snapshot(forwarded));
         }
     }
 
@@ -131,6 +138,7 @@ class RemoteTransactionsTest {
         try (KvClient client = KvClient.connect(server.address(), Duration.ofMinutes(10))) {
             assertThatThrownBy(() -> client.runInTransaction(Duration.ofSeconds(3), txn -> txn.put(KEY, VALUE)))
                     .isInstanceOf(SocketTimeoutException.class)
+                    .isInstanceOf(UnknownOutcome.class)
                     .hasMessageContaining("may still be applied");
             held.forEach(Runnable::run);
         }
@@ -226,10 +234,62 @@ class RemoteTransactionsTest {
         try (KvClient client = connect()) {
             assertThatThrownBy(() -> client.transact(RemoteTransactionsTest::putIfAbsent))
                     .isInstanceOf(ConnectionLostException.class)
+                    .isInstanceOf(UnknownOutcome.class)
                     .hasMessageContaining("it is not known whether");
 
             assertThat(front.writes).hasSize(1);
             assertThat(served.store.get(KEY)).isEqualTo(VALUE);
+        }
+    }
+
+    @Test
+    void anInterruptIsAnUnknownOutcomeDuringTheCommitButNotBeforeIt() throws IOException {
+        Runnable interrupt = Thread.currentThread()::interrupt;
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        front.onSnapshot = opened -> {
+            interrupt.run();
+            return released.thenCompose(_ -> opened);
+        };
+        front.onWrite = (write, answer) -> {
+            interrupt.run();
+            var _ = released.thenRun(() -> front.apply(write, answer));
+        };
+        try (KvClient client = connect()) {
+            assertThatThrownBy(() -> client.transact(RemoteTransactionsTest::putIfAbsent))
+                    .isInstanceOf(InterruptedIOException.class)
+                    .isNotInstanceOf(UnknownOutcome.class);
+            assertThat(Thread.interrupted()).isTrue();
+            front.onSnapshot = UnaryOperator.identity();
+            assertThatThrownBy(() -> client.runInTransaction(transaction -> transaction.put(KEY, VALUE)))
+                    .isInstanceOf(InterruptedIOException.class)
+                    .isInstanceOf(UnknownOutcome.class);
+            assertThat(Thread.interrupted()).isTrue();
+            released.complete(true);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED, true", "DISK_FULL, false", "DENIED, false"})
+    void aRefusedCommitIsAnUnknownOutcomeUnlessItsReasonProvesOtherwise(Failure.Reason reason, boolean isUnknown)
+            throws IOException {
+        front.onWrite = (write, answer) -> answer.accept(Failures.reply(write.getId(), Failures.of(reason, "no")));
+        try (KvClient client = connect()) {
+            assertThatThrownBy(() -> client.transact(RemoteTransactionsTest::putIfAbsent))
+                    .isInstanceOfSatisfying(
+                            RefusedException.class, e -> assertThat(e.reason()).isEqualTo(reason))
+                    .matches(e -> e instanceof UnknownOutcome == isUnknown);
+        }
+    }
+
+    @Test
+    void aClientCountsItsOwnConflictsAndRetries() throws IOException {
+        try (KvClient client = connect()) {
+            client.withTimeout(Duration.ofMinutes(1)).runInTransaction(txn -> {
+                putIfAbsent(txn);
+                client.put(KEY, VALUE);
+            });
+            assertThat(client.stats().value("transaction_conflicts")).hasValue(1);
+            assertThat(client.stats().value("transaction_retries")).hasValue(1);
         }
     }
 

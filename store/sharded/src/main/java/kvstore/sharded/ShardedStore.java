@@ -175,7 +175,7 @@ public final class ShardedStore implements ClusterStore {
     @Override
     public StoreTransaction beginTransaction(Duration timeout) throws IOException {
         checkOpen();
-        return Transactions.begin(this, () -> new OnDemandSnapshot(shards), timeout);
+        return Transactions.begin(this, transactions, timeout);
     }
 
     @Override
@@ -382,7 +382,7 @@ public final class ShardedStore implements ClusterStore {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return AddedStats.of(all).with("servers", all.size(), "servers");
+        return transactions.transactionCounters().replaceIn(AddedStats.of(all)).with("servers", all.size(), "servers");
     }
 
     /**

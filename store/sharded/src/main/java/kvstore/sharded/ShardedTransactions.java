@@ -12,7 +12,10 @@ import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
 import kvstore.internal.RangeDeletes;
+import kvstore.internal.TransactionCounters;
+import kvstore.internal.Transactions;
 import kvstore.internal.WriteBatchInternal;
+import kvstore.net.client.FailedCommits;
 import kvstore.net.client.TransactionSnapshot;
 import kvstore.net.link.SingleShard;
 
@@ -23,15 +26,31 @@ import kvstore.net.link.SingleShard;
  * <p>The commit is fenced by adding the server's {@link ListRecord} to the read set. Every step of a rebalance changes
  * that record, so a transaction conflicts instead of writing to a former owner or omitting a change marker.
  */
-final class ShardedTransactions {
+final class ShardedTransactions implements Transactions.SnapshotSource, TransactionCounters.Owner {
     private static final ReadSet.Read FENCE = new ReadSet.Read(KeyRange.only(ReservedKeys.record()), 1);
 
     private final KeyValueStore sharded;
     private final Shards shards;
+    private final TransactionCounters counters = new TransactionCounters();
 
     ShardedTransactions(KeyValueStore sharded, Shards shards) {
         this.sharded = sharded;
         this.shards = shards;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+        return new OnDemandSnapshot(shards);
+    }
+
+    @Override
+    public Object identity(KeyValueStore view) {
+        return this;
+    }
+
+    @Override
+    public TransactionCounters transactionCounters() {
+        return counters;
     }
 
     /** Implements {@link KeyValueStore#writeIf}. */
@@ -46,7 +65,11 @@ final class ShardedTransactions {
         if (WriteBatchInternal.hasRanges(batch)) {
             RangeDeletes.writeIf(sharded, reads, batch);
         } else if (reads.reads().isEmpty()) {
-            sharded.write(batch);
+            try {
+                sharded.write(batch);
+            } catch (IOException e) {
+                throw FailedCommits.mark(e, false);
+            }
         } else if (batch.size() > 0) {
             commit(covering(slot, reads.snapshot()), slot, reads.reads(), batch);
         }

@@ -12,6 +12,7 @@ import kvstore.codec.Operations;
 import kvstore.internal.RangeDeletes;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.txn.CommitTracker;
+import kvstore.wal.FailedCommit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,8 @@ final class LeaderTransactions extends ForwardingStore {
                 Runnable release = commit.holdExpiry(store);
                 try {
                     writer.writeIf(() -> check(commit, reads, deadline), batch);
+                } catch (IOException e) {
+                    throw FailedCommit.of(e);
                 } finally {
                     release.run();
                 }

@@ -25,7 +25,19 @@ record Bounds(KeyRange keys, KeyRange closed) {
 
     /** Returns the bounds of the submap whose keys start with a prefix. */
     Bounds withPrefix(byte[] prefix) {
-        KeyRange range = KeyRange.prefix(prefix);
+        return within(KeyRange.prefix(prefix));
+    }
+
+    /** Returns the bounds of the submap that follows all keys with a prefix in the given direction. */
+    Bounds fromPrefix(byte[] prefix, boolean inclusive, boolean descending) {
+        byte[] bound = inclusive == descending ? KeyRange.prefix(prefix).to() : prefix;
+        if (bound == null) { // no key follows those with this prefix
+            return descending ? this : within(KeyRange.of(prefix, prefix));
+        }
+        return within(descending ? KeyRange.of(null, bound) : KeyRange.of(bound, null));
+    }
+
+    private Bounds within(KeyRange range) {
         return new Bounds(keys.intersection(range), closed.intersection(range));
     }
 

@@ -138,9 +138,22 @@ public final class KeySpace {
         return new PrefixReader.OfTransaction(this, transaction);
     }
 
-    /** Returns a read-only view, usually of a {@link kvstore.Snapshot}. It is valid for as long as the reader is. */
+    /**
+     * Returns a read-only view, usually of a {@link kvstore.Snapshot}. It is valid for as long as the reader is.
+     *
+     * @throws IllegalArgumentException if the reader is already the view of a key space
+     */
     public Reader in(Reader reader) {
-        return new PrefixReader(this, reader);
+        return new PrefixReader(this, checkNotPrefixed(reader));
+    }
+
+    /** With two prefixes, every key would be absent. */
+    Reader checkNotPrefixed(Reader reader) {
+        if (prefix.length > 0 && reader instanceof PrefixReader view) {
+            throw new IllegalArgumentException("the source is already a view of " + view.space + ", and " + this
+                    + " would add a second prefix; pass the transaction, snapshot or store itself");
+        }
+        return reader;
     }
 
     /** Returns a view that adds operations to the batch. One batch can hold operations on several key spaces. */

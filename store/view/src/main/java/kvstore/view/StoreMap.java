@@ -3,7 +3,6 @@ package kvstore.view;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.AbstractMap;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -22,6 +21,7 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.StoreTransaction;
+import kvstore.WriteBatch;
 import kvstore.internal.Transactions;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Inside {@code transact}, use the view that {@link #in} returns. The map itself writes immediately, on every attempt.
  *
  * <p><b>Iterators</b> are weakly consistent: they return each key at most once and in order, and may or may not reflect
- * concurrent writes. They need not be closed. {@link #size} scans the whole map.
+ * concurrent writes. In a transaction, they see only the writes made before their creation, like its cursors. They need
+ * not be closed. {@link #size} scans the whole map.
  *
  * <p><b>Errors.</b> A failure of the store throws {@link UncheckedIOException}. Stored bytes that a codec rejects cause
  * an {@link IllegalStateException} that names the key.
@@ -95,9 +96,16 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     /**
      * Returns a view of the same keys in a transaction, or a read-only view of them in a snapshot or another reader. The
      * view has the lifetime and thread rules of that source. Its calls are part of the transaction, even bulk operations.
+     *
+     * @throws IllegalArgumentException if this map and the source both add the prefix of a key space
      */
     public StoreMap<K, V> in(Reader source) {
         return new StoreMap<>(store.in(source), bounds, descending);
+    }
+
+    /** Returns a view that adds writes to the batch. */
+    public TypedBatch<K, V> in(WriteBatch batch) {
+        return new TypedBatch<>(store, bounds, batch);
     }
 
     /** Returns a copy of the entries that exist for the keys, in the keys' order. See {@link Reader#getAll}. */
@@ -154,19 +162,40 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     /** Like {@link #put(Object, Object)}, with a time to live (TTL) of at least a millisecond. */
     public @Nullable V put(K key, V value, Duration timeToLive) {
-        return store.exchange(writeKey(key), store.encodeValue(value), timeToLive)
+        return store.exchangeIf(writeKey(key), before -> true, store.encodeValue(value), timeToLive)
                 .orElse(null);
     }
 
-    /** Writes the entries one at a time, without reading them. A {@link kvstore.WriteBatch} loads data faster. */
+    /** Like {@link #put(Object, Object)}, but does not read the key, so it needs no transaction and cannot conflict. */
+    public void set(K key, V value) {
+        store.put(writeKey(key), store.encodeValue(value));
+    }
+
+    /** Like {@link #set(Object, Object)}, with a TTL of at least a millisecond. */
+    public void set(K key, V value, Duration timeToLive) {
+        store.put(writeKey(key), store.encodeValue(value), timeToLive);
+    }
+
+    /** Like {@link #remove(Object)}, but does not read the key. */
+    public void delete(K key) {
+        lookupKey(key).ifPresent(store::delete);
+    }
+
+    /** {@linkplain #set Sets} the entries one at a time. A {@linkplain #in(WriteBatch) batch} loads data faster. */
     @Override
     public void putAll(Map<? extends K, ? extends V> entries) {
-        entries.forEach((key, value) -> store.put(writeKey(key), store.encodeValue(value)));
+        entries.forEach(this::set);
     }
 
     @Override
     public @Nullable V putIfAbsent(K key, V value) {
         return store.exchangeIf(writeKey(key), Optional::isEmpty, store.encodeValue(value))
+                .orElse(null);
+    }
+
+    /** Like {@link #putIfAbsent(Object, Object)}, with a TTL for a new entry. An existing entry keeps its own. */
+    public @Nullable V putIfAbsent(K key, V value, Duration timeToLive) {
+        return store.exchangeIf(writeKey(key), Optional::isEmpty, store.encodeValue(value), timeToLive)
                 .orElse(null);
     }
 
@@ -209,21 +238,8 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
         return store.matches(expected, found);
     }
 
-    /** Keeps an entry whose stored value changes after the filter has accepted it. */
     boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
-        TypedStore.Decoder<WriteThroughEntry> decoder = (key, value) -> {
-            WriteThroughEntry entry = new WriteThroughEntry(key, value.clone()); // a codec may retain the array
-            entry.storedValue = value;
-            return entry;
-        };
-        Iterator<WriteThroughEntry> entries = new PagedIterator<>(store, bounds.keys(), descending, decoder);
-        boolean removed = false;
-        while (entries.hasNext()) {
-            WriteThroughEntry entry = entries.next();
-            removed |= filter.test(entry)
-                    && store.deleteIf(entry.storedKey, value -> Arrays.equals(value, entry.storedValue));
-        }
-        return removed;
+        return WriteThroughEntry.removeIf(store, bounds.keys(), descending, filter);
     }
 
     @Override
@@ -418,6 +434,16 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
         return within(bounds.withPrefix(store.encodeKey(prefix)));
     }
 
+    /** Like {@link #headMap(Object, boolean)}, but includes or excludes all keys that start with the prefix. */
+    public StoreMap<K, V> toPrefix(K prefix, boolean inclusive) {
+        return within(bounds.fromPrefix(store.encodeKey(prefix), inclusive, !descending));
+    }
+
+    /** Like {@link #tailMap(Object, boolean)}, but includes or excludes all keys that start with the prefix. */
+    public StoreMap<K, V> fromPrefix(K prefix, boolean inclusive) {
+        return within(bounds.fromPrefix(store.encodeKey(prefix), inclusive, descending));
+    }
+
     private StoreMap<K, V> within(Bounds narrower) {
         return new StoreMap<>(store, narrower, descending);
     }
@@ -454,34 +480,14 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     }
 
     Iterator<K> keyIterator() {
-        return new PagedIterator<>(store, bounds.keys(), descending, store.keyDecoder());
+        return store.iterator(bounds.keys(), descending, store.keyDecoder());
     }
 
     Iterator<V> valueIterator() {
-        return new PagedIterator<>(store, bounds.keys(), descending, store::decodeValue);
+        return store.iterator(bounds.keys(), descending, store::decodeValue);
     }
 
     Iterator<Map.Entry<K, V>> entryIterator() {
-        return new PagedIterator<>(store, bounds.keys(), descending, WriteThroughEntry::new);
-    }
-
-    private final class WriteThroughEntry extends AbstractMap.SimpleEntry<K, V> {
-        private final byte[] storedKey;
-
-        /** The value that {@link #removeIf} expects in the store. */
-        private byte @Nullable [] storedValue;
-
-        WriteThroughEntry(byte[] key, byte[] value) {
-            super(store.decodeKey(key), store.decodeValue(key, value));
-            this.storedKey = key;
-        }
-
-        @Override
-        public V setValue(V value) {
-            byte[] encoded = store.encodeValue(value);
-            store.put(storedKey, encoded);
-            storedValue = encoded;
-            return super.setValue(value);
-        }
+        return store.iterator(bounds.keys(), descending, (key, value) -> new WriteThroughEntry<>(store, key, value));
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Order.</b> Tuples are ordered element by element, and a tuple precedes the longer ones that start with it.
  * Elements of different types are ordered as listed above, so all longs precede all doubles. Arrays, strings and UUIDs
- * have the order of their {@link Codec}, and the other types their natural order.
+ * have the order of their {@link Codec}, and the other types their natural order. {@link #descending} reverses the order of one
+ * element.
  */
 public final class Tuple implements Comparable<Tuple> {
     private final List<Object> elements;
@@ -40,6 +41,14 @@ public final class Tuple implements Comparable<Tuple> {
      */
     public static Tuple of(Object... elements) {
         return decode(TupleFormat.encode(elements));
+    }
+
+    /**
+     * Returns an argument for {@link #of} that sorts in reverse order, such as a priority or a time with the highest first.
+     * {@link #get} returns the plain element. A key or prefix matches only if the same elements are descending.
+     */
+    public static Object descending(Object element) {
+        return new TupleFormat.Descending(element);
     }
 
     /** Takes ownership of the array. */
@@ -63,7 +72,8 @@ public final class Tuple implements Comparable<Tuple> {
      * @throws IndexOutOfBoundsException if the tuple has no such element
      */
     public <T> T get(int index, Class<T> type) {
-        Object element = elements.get(index);
+        Object stored = elements.get(index);
+        Object element = stored instanceof TupleFormat.Descending(Object plain) ? plain : stored;
         if (!type.isInstance(element)) {
             throw new IllegalArgumentException("the tuple's element is a "
                     + element.getClass().getSimpleName() + ", not a " + type.getSimpleName() + ": index=" + index);
@@ -99,12 +109,15 @@ public final class Tuple implements Comparable<Tuple> {
     /** Returns a description such as {@code ("kim", 42)}. */
     @Override
     public String toString() {
-        return elements.stream()
-                .map(element -> switch (element) {
-                    case String text -> '"' + text + '"';
-                    case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
-                    default -> element.toString();
-                })
-                .collect(Collectors.joining(", ", "(", ")"));
+        return elements.stream().map(Tuple::describe).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String describe(Object element) {
+        return switch (element) {
+            case String text -> '"' + text + '"';
+            case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
+            case TupleFormat.Descending(Object plain) -> "descending(" + describe(plain) + ")";
+            default -> element.toString();
+        };
     }
 }

@@ -34,6 +34,9 @@ final class TupleFormat {
 
     private static final Codec<String> STRINGS = Codec.strings();
 
+    /** An element that is stored with all bits inverted, which makes its code negative. */
+    record Descending(Object element) {}
+
     private TupleFormat() {}
 
     static byte[] encode(@Nullable Object[] elements) {
@@ -63,12 +66,24 @@ final class TupleFormat {
                 begin(INSTANT, 12)
                         .putLong(time.getEpochSecond() ^ Long.MIN_VALUE)
                         .putInt(time.getNano());
+            case Descending(Object plain) -> {
+                ByteBuffer encoded = encodeElement(plain, index);
+                invert(encoded.array());
+                yield encoded;
+            }
             case null, default ->
                 throw new IllegalArgumentException(
                         "a tuple's element is a byte[], String, Long, Integer, Double, Boolean, UUID or Instant: index="
                                 + index + ", type="
                                 + (element == null ? null : element.getClass().getName()));
         };
+    }
+
+    private static byte[] invert(byte[] bytes) {
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) ~bytes[i];
+        }
+        return bytes;
     }
 
     private static ByteBuffer begin(byte code, int maxPayloadBytes) {
@@ -96,10 +111,17 @@ final class TupleFormat {
     static List<Object> decode(byte[] encoded) {
         List<Object> elements = new ArrayList<>();
         ByteBuffer input = ByteBuffer.wrap(encoded);
+        ByteBuffer inverted = null;
         while (input.hasRemaining()) {
             int offset = input.position();
             try {
-                elements.add(decodeElement(input));
+                if (encoded[offset] >= 0) {
+                    elements.add(decodeElement(input));
+                } else {
+                    inverted = inverted == null ? ByteBuffer.wrap(invert(encoded.clone())) : inverted;
+                    elements.add(new Descending(decodeElement(inverted.position(offset))));
+                    input.position(inverted.position());
+                }
             } catch (BufferUnderflowException | DateTimeException | IllegalArgumentException e) {
                 throw new IllegalArgumentException("the bytes have no valid element of a tuple: offset=" + offset, e);
             }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.Limits;
 import kvstore.Reader;
 import kvstore.StoreTransaction;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,7 @@ final class TypedStore<K, V> {
     }
 
     TypedStore<K, V> in(Reader other) {
-        return new TypedStore<>(other, space, keys, values, timeout);
+        return new TypedStore<>(space.checkNotPrefixed(other), space, keys, values, timeout);
     }
 
     /** @throws ClassCastException if the codec does not accept the key's type */
@@ -190,6 +192,36 @@ final class TypedStore<K, V> {
                         : Optional.empty());
     }
 
+    /** In a transaction, which closes its cursors when it ends, the iterator can keep one and inherit its rules. */
+    <T> Iterator<T> iterator(KeyRange range, boolean descending, Decoder<T> decoder) {
+        StoreIterator.Entries entries = source instanceof StoreTransaction
+                ? new CursorEntries(call(reader -> open(reader, range, descending)), decoder)
+                : new PagedEntries(this, range, descending, decoder);
+        return new StoreIterator<>(this, entries, decoder);
+    }
+
+    /** Returns the entries of an open cursor without reading ahead, and closes it after the last. */
+    private final class CursorEntries implements StoreIterator.Entries {
+        private final Cursor cursor;
+        private final Decoder<?> decoder;
+
+        CursorEntries(Cursor cursor, Decoder<?> decoder) {
+            this.cursor = cursor;
+            this.decoder = decoder;
+        }
+
+        @Override
+        public Optional<Map.Entry<byte[], byte[]>> next() {
+            return call(_ -> {
+                if (cursor.next()) {
+                    return Optional.of(Map.entry(cursor.key(), decoder.valueOf(cursor)));
+                }
+                cursor.close();
+                return Optional.empty();
+            });
+        }
+    }
+
     /** Passes a cursor to the action, and closes it. */
     <T> T scan(KeyRange range, boolean descending, Io<Cursor, T> action) {
         return call(reader -> {
@@ -232,11 +264,14 @@ final class TypedStore<K, V> {
         });
     }
 
-    /** Atomically writes a value with a TTL. Returns the value before the call. */
-    Optional<V> exchange(byte[] key, byte[] value, Duration timeToLive) {
+    /** Like {@link #exchangeIf(byte[], Predicate, byte[])}, with a TTL. */
+    Optional<V> exchangeIf(byte[] key, Predicate<Optional<V>> condition, byte[] value, Duration timeToLive) {
+        Limits.timeToLiveMillis(timeToLive); // rejects an invalid one even if nothing is written
         return transact(transaction -> {
             Optional<V> before = read(transaction, key);
-            transaction.put(key, value, timeToLive);
+            if (condition.test(before)) {
+                transaction.put(key, value, timeToLive);
+            }
             return before;
         });
     }
@@ -275,6 +310,10 @@ final class TypedStore<K, V> {
 
     void put(byte[] key, byte[] value) {
         write(writer -> writer.put(key, value));
+    }
+
+    void put(byte[] key, byte[] value, Duration timeToLive) {
+        write(writer -> writer.put(key, value, timeToLive));
     }
 
     void delete(byte[] key) {

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,6 +74,44 @@ class ContentionTest {
 
         assertThat(map).containsEntry("hot", (long) increments);
         assertThat(attempts).hasValueLessThanOrEqualTo(2 * increments);
+    }
+
+    @Test
+    void simultaneousUpdatesAtTheUpperEndOfAMapTakeTwoAttemptsEach() throws Exception {
+        int appends = 200;
+        StoreMap<Long, Long> log = StoreMap.of(store, KeySpace.named("log"), Codec.longs(), Codec.longs());
+        log.set(0L, 0L);
+        Phaser allHaveRead = new Phaser(appends);
+
+        inThreads(appends, transaction -> {
+            log.in(transaction).set(log.in(transaction).lastKey() + 1, 0L);
+            if (attempts.incrementAndGet() <= appends) {
+                allHaveRead.arriveAndAwaitAdvance();
+            }
+        });
+
+        assertThat(log.lastKey()).isEqualTo(appends);
+        assertThat(attempts).hasValueLessThanOrEqualTo(2 * appends);
+    }
+
+    @Test
+    void readsOfTheLastKeyShareOneQueueAlthoughThatKeyMoves() throws Exception {
+        FutureTask<Boolean> newcomer = new FutureTask<>(() -> map.pollLastEntry() != null);
+        map.putAll(Map.of("a", 0L, "b", 0L, "c", 0L, "d", 0L));
+
+        String taken = store.transact(transaction -> {
+            String last =
+                    Objects.requireNonNull(map.in(transaction).pollLastEntry()).getKey();
+            if (attempts.incrementAndGet() <= 2) {
+                map.delete(last);
+            } else if (attempts.get() == 3) {
+                awaitBlocked(Thread.startVirtualThread(newcomer));
+            }
+            return last;
+        });
+
+        assertThat(newcomer.get()).isTrue();
+        assertThat(taken).isEqualTo("b");
     }
 
     @Test

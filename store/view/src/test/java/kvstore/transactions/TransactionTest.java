@@ -23,7 +23,9 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreTransaction;
 import kvstore.TransactionTimeoutException;
+import kvstore.UnknownOutcome;
 import kvstore.WriteBatch;
+import kvstore.WritesStoppedException;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
@@ -115,13 +117,30 @@ class TransactionTest {
     }
 
     @Test
-    void anInterruptEndsTheRetries() {
+    @DisplayName("P12.1: an interrupted thread completes a transaction that conflicts")
+    void anInterruptedThreadCompletesATransactionThatConflicts() throws IOException {
+        Thread.currentThread().interrupt();
+        try {
+            store.transact(transaction -> attempts.get() < 3 ? alwaysConflict(transaction) : copyXToY(transaction));
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+
+        assertThat(attempts).hasValue(4);
+        assertThat(store.get(Y)).isEqualTo(store.get(X));
+    }
+
+    @Test
+    @LongTest
+    void anInterruptEndsEndlessRetriesAndNothingIsWritten() throws IOException {
         Thread.currentThread().interrupt();
 
-        assertThatThrownBy(() -> store.transact(this::alwaysConflict)).isInstanceOf(InterruptedIOException.class);
+        assertThatThrownBy(() -> store.transact(Duration.ofDays(1), this::alwaysConflict))
+                .isInstanceOf(InterruptedIOException.class)
+                .isNotInstanceOf(UnknownOutcome.class);
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(attempts).hasValue(1);
+        assertThat(store.get(Y)).isNull();
     }
 
     @Test
@@ -129,9 +148,14 @@ class TransactionTest {
     void transactDoesNotRetryAfterAnUnknownOutcome() {
         disk.inject(Fault.at(1).with(Fault.Effect.LATE_ERROR));
 
-        assertThatThrownBy(() -> store.transact(this::copyXToY)).hasMessageContaining("Input/output error");
+        assertThatThrownBy(() -> store.transact(this::copyXToY))
+                .hasMessageContaining("Input/output error")
+                .isInstanceOf(UnknownOutcome.class);
 
         assertThat(attempts).hasValue(1);
+        assertThatThrownBy(() -> store.transact(this::copyXToY))
+                .isInstanceOf(WritesStoppedException.class)
+                .isNotInstanceOf(UnknownOutcome.class);
     }
 
     @Test

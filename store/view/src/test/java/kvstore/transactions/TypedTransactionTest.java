@@ -10,19 +10,25 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kvstore.ConflictException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreTransaction;
 import kvstore.TransactionTimeoutException;
+import kvstore.WriteBatch;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.view.Codec;
 import kvstore.view.KeySpace;
@@ -31,7 +37,9 @@ import kvstore.view.Tuple;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Typed maps in transactions and snapshots, TTLs, multi-gets and streams. */
 @ParameterizedClass
@@ -220,5 +228,162 @@ class TypedTransactionTest {
         map.put("b", 20L);
 
         transaction.commit();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoopInATransactionNeverMeetsItsOwnWrites(boolean descending) throws IOException {
+        StoreMap<Long, Long> jobs = numbers(100);
+        long delay = descending ? -1_000 : 1_000;
+
+        store.runInTransaction(transaction -> {
+            StoreMap<Long, Long> view = descending ? jobs.in(transaction).descendingMap() : jobs.in(transaction);
+            for (Map.Entry<Long, Long> job : view.entrySet()) {
+                assertThat(job.getKey()).isEqualTo(job.getValue());
+                view.delete(job.getKey());
+                view.set(job.getKey() + delay, job.getValue());
+            }
+        });
+
+        assertThat(jobs).hasSize(100).allSatisfy((key, value) -> assertThat(key).isEqualTo(value + delay));
+    }
+
+    @Test
+    void abandonedIteratorsRetainFewCursorsAndEachCanStillContinue() throws IOException {
+        StoreMap<Long, Long> numbers = numbers(50);
+        try (StoreTransaction transaction = store.beginTransaction()) {
+            StoreMap<Long, Long> view = numbers.in(transaction);
+            view.set(25L, -25L);
+            view.subMap(10L, 20L).clear();
+            List<Long> expected = List.copyOf(view.values());
+            List<Cursor> raw = new ArrayList<>();
+            List<Iterator<Long>> iterators = new ArrayList<>();
+            for (int taken = 0; taken < expected.size(); taken++) {
+                iterators.add(
+                        (taken % 2 == 0 ? view : view.descendingMap()).values().iterator());
+                raw.add(transaction.scanReverse(KeySpace.named("n").range()));
+                for (int i = 0; i < taken; i++) {
+                    iterators.getLast().next();
+                    raw.getLast().next();
+                }
+                raw.getLast().next();
+            }
+            assertThat(store.stats().value("open_views").orElseThrow()).isLessThan(20);
+
+            for (int taken = 0; taken < expected.size(); taken++) {
+                assertThat(iterators.get(taken))
+                        .toIterable()
+                        .containsExactlyElementsOf(
+                                (taken % 2 == 0 ? expected : expected.reversed()).subList(taken, expected.size()));
+                assertThat(Codec.longs().decode(raw.get(taken).value()))
+                        .isEqualTo(expected.reversed().get(taken));
+            }
+        }
+    }
+
+    @Test
+    void takingTheFirstKeyOfAStreamDoesNotConflictWithAnAppend() throws IOException {
+        StoreTransaction transaction = store.beginTransaction();
+        map.in(transaction)
+                .delete(map.in(transaction).keySet().stream().findFirst().orElseThrow());
+
+        map.set("c", 3L);
+        transaction.commit();
+
+        assertThat(map).containsOnlyKeys("b", "c");
+    }
+
+    @Test
+    void aViewThatWouldAddASecondPrefixIsRefused() throws IOException {
+        KeySpace space = KeySpace.named("m");
+        try (StoreTransaction transaction = store.beginTransaction()) {
+            Reader view = space.in(transaction);
+
+            assertThatThrownBy(() -> map.in(view)).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> space.in(view)).hasMessageContaining("a second prefix");
+            assertThat(StoreMap.of(store, Codec.strings(), Codec.longs()).in(view))
+                    .containsOnlyKeys("a", "b");
+        }
+    }
+
+    @Test
+    void transactThrowsAMapsFailureAsItsCheckedCause() {
+        IOException failure = new IOException("from the store");
+
+        assertThatThrownBy(() -> store.runInTransaction(_ -> {
+                    throw new UncheckedIOException(failure);
+                }))
+                .isSameAs(failure);
+    }
+
+    @Test
+    void setAndDeleteDoNotReadSoTheyDoNotConflict() throws IOException {
+        StoreTransaction transaction = store.beginTransaction();
+        map.in(transaction).set("a", 10L, MINUTE);
+        map.in(transaction).delete("b");
+
+        map.putAll(Map.of("a", 5L, "b", 6L));
+        transaction.commit();
+
+        assertThat(map).containsExactly(entry("a", 10L));
+        assertThat(map.timeToLive("a")).contains(MINUTE);
+    }
+
+    @Test
+    void aBatchTakesTypedWritesWithinTheMapsBounds() throws IOException {
+        WriteBatch batch = new WriteBatch();
+        map.in(batch).set("c", 3L).set("d", 4L, MINUTE).delete("a");
+        assertThatThrownBy(() -> map.headMap("c").in(batch).set("x", 0L)).isInstanceOf(IllegalArgumentException.class);
+        assertThat(map).containsOnlyKeys("a", "b");
+
+        store.write(batch);
+
+        assertThat(map).containsExactly(entry("b", 2L), entry("c", 3L), entry("d", 4L));
+        assertThat(map.timeToLive("d")).contains(MINUTE);
+    }
+
+    @Test
+    void putIfAbsentGivesOnlyANewEntryTheTtl() {
+        assertThat(map.putIfAbsent("a", 9L, MINUTE)).isOne();
+        assertThat(map.putIfAbsent("c", 3L, MINUTE)).isNull();
+
+        time.pass(MINUTE.multipliedBy(2));
+
+        assertThat(map).containsExactly(entry("a", 1L), entry("b", 2L));
+    }
+
+    @Test
+    void aPrefixBoundIncludesOrExcludesAllKeysWithThePrefixInEitherDirection() {
+        StoreMap<byte[], Long> all = StoreMap.of(store, Codec.bytes(), Codec.longs());
+        all.clear();
+        List<String> keys = List.of("01", "0100", "01ff", "02", "02ff01", "ff", "ffff");
+        keys.forEach(key -> all.set(HexFormat.of().parseHex(key), 0L));
+
+        for (String prefix : List.of("", "00", "01", "01ff", "02", "03", "ff")) {
+            for (int variant = 0; variant < 4; variant++) {
+                boolean inclusive = variant % 2 == 0;
+                int direction = variant < 2 ? 1 : -1;
+                StoreMap<byte[], Long> ordered = direction > 0 ? all : all.descendingMap();
+                byte[] bytes = HexFormat.of().parseHex(prefix);
+                for (String key : keys) {
+                    boolean follows = direction * key.compareTo(prefix) > 0;
+                    byte[] stored = HexFormat.of().parseHex(key);
+                    assertThat(List.of(
+                                    ordered.fromPrefix(bytes, inclusive).containsKey(stored),
+                                    ordered.toPrefix(bytes, inclusive).containsKey(stored)))
+                            .as("key %s, prefix %s, variant %d", key, prefix, variant)
+                            .isEqualTo(
+                                    key.startsWith(prefix)
+                                            ? List.of(inclusive, inclusive)
+                                            : List.of(follows, !follows));
+                }
+            }
+        }
+    }
+
+    private StoreMap<Long, Long> numbers(int count) {
+        StoreMap<Long, Long> numbers = StoreMap.of(store, KeySpace.named("n"), Codec.longs(), Codec.longs());
+        LongStream.range(0, count).forEach(number -> numbers.set(number, number));
+        return numbers;
     }
 }

@@ -36,6 +36,7 @@ class TupleTest {
                 Tuple.of("kim", 42),
                 Tuple.of(new byte[] {0, 1, 2}, ""),
                 Tuple.of(-1),
+                Tuple.of(Tuple.descending("a"), true),
                 Tuple.of(1.5),
                 Tuple.of(-1.5),
                 Tuple.of(false, true),
@@ -65,6 +66,27 @@ class TupleTest {
     }
 
     @Test
+    void aDescendingElementHasTheReverseOrderAndLeavesThatOfItsNeighbours() {
+        for (int round = 0; round < 5_000; round++) {
+            int type = random.nextInt(TYPES.size());
+            Object[] one = {any(4), any(type), any(type)};
+            Object[] other = {any(4), random.nextBoolean() ? one[1] : any(type), any(type)};
+            Tuple first = CODEC.decode(CODEC.encode(Tuple.of(one[0], Tuple.descending(one[1]), one[2])));
+            Tuple second = Tuple.of(other[0], Tuple.descending(other[1]), other[2]);
+
+            int expected = Arrays.compare(
+                    new Object[] {one[0], other[1], one[2]},
+                    new Object[] {other[0], one[1], other[2]},
+                    TupleTest::compare);
+            assertThat(Integer.signum(first.compareTo(second)))
+                    .as(() -> first + " and " + second)
+                    .isEqualTo(Integer.signum(expected));
+            assertThat(first.get(1, Object.class)).isEqualTo(one[1]);
+            assertThat(first.get(2, Object.class)).isEqualTo(one[2]);
+        }
+    }
+
+    @Test
     void decodingRestoresTheElements() {
         for (int round = 0; round < 5_000; round++) {
             Object[] elements = anyElements();
@@ -82,6 +104,8 @@ class TupleTest {
             strings = {
                 "00",
                 "09",
+                "FF",
+                "FD 9E",
                 "02 61",
                 "01 01",
                 "01 01 00",

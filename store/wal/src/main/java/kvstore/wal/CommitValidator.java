@@ -42,7 +42,7 @@ public final class CommitValidator {
      */
     public void writeIf(ReadSet reads, WriteBatch batch, BooleanSupplier snapshotIsLatest) throws IOException {
         if (batch.size() == 0 || reads.reads().isEmpty()) {
-            store.write(batch);
+            write(batch);
             return;
         }
         try (Commit transaction = commits.register(WriteBatchInternal.operations(batch), reads)) {
@@ -53,11 +53,19 @@ public final class CommitValidator {
             }
             Runnable release = transaction.holdExpiry(store);
             try {
-                store.write(batch);
+                write(batch);
             } finally {
                 release.run();
             }
             transaction.throwIfConflicting();
+        }
+    }
+
+    private void write(WriteBatch batch) throws IOException {
+        try {
+            store.write(batch);
+        } catch (IOException e) {
+            throw FailedCommit.of(e);
         }
     }
 

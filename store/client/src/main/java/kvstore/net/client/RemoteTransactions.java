@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * The client side of transactions. A transaction reads a leased snapshot, and commits with one write whose conditions
  * are the ranges that it has read. A transaction that only reads sends no commit.
  *
- * <p>A commit throws {@link ConflictException} only if it was certainly not applied. Any other failure is propagated,
- * as for a plain write.
+ * <p>A commit throws {@link ConflictException} only if it was certainly not applied. {@link FailedCommits} marks the other
+ * failures.
  *
  * <p><b>Threads.</b> Any.
  */
@@ -150,8 +150,10 @@ public final class RemoteTransactions implements Transactions.SnapshotSource {
         try {
             refused = ReplyDecoder.await(limit.limit(writes.send(commit.build(), cluster, CallStyle.BLOCKING)))
                     .getRefusedCondition();
-        } catch (RefusedException e) {
-            throw e.reason() == Reason.SNAPSHOT_GONE ? new ConflictException(e) : e;
+        } catch (IOException e) {
+            throw e instanceof RefusedException rejected && rejected.reason() == Reason.SNAPSHOT_GONE
+                    ? new ConflictException(e)
+                    : FailedCommits.mark(e, !cluster.isEmpty());
         }
         if (refused != 0) {
             throw new ConflictException(ReadConditions.range(commit.getConditions(refused - 1)));

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import kvstore.StoreStats;
+import kvstore.internal.TransactionCounters;
 import kvstore.net.Address;
 import kvstore.net.Slots;
 import kvstore.net.link.ClientLoop;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Any.
  */
-public final class Route implements Closeable {
+public final class Route implements Closeable, TransactionCounters.Owner {
+    private final TransactionCounters transactionCounters = new TransactionCounters();
     private final List<Address> given;
     private final HandshakeState greeting;
     private final ListedServers listed;
@@ -170,6 +173,16 @@ public final class Route implements Closeable {
             divided = new SlotRoutes();
         }
         divided.set(firstSlot, slots, subchannel);
+    }
+
+    @Override
+    public TransactionCounters transactionCounters() {
+        return transactionCounters;
+    }
+
+    /** Returns the statistics in a reply, with this client's transaction counters. */
+    public StoreStats stats(Reply reply) {
+        return transactionCounters.replaceIn(ReplyDecoder.stats(reply));
     }
 
     @Override

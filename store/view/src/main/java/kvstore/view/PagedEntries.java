@@ -2,19 +2,17 @@ package kvstore.view;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Iterator;
 import java.util.Map;
-import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Queue;
 import kvstore.Cursor;
 import kvstore.KeyRange;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A weakly consistent iterator over a range. It reads each page with a new cursor and closes that cursor at once, so an
+ * The entries of a range, weakly consistent. It reads each page with a new cursor and closes that cursor at once, so an
  * abandoned iterator retains nothing in the store. Pages start small, because many callers need only a few entries.
  */
-final class PagedIterator<T> implements Iterator<T> {
+final class PagedEntries implements StoreIterator.Entries {
     private static final int MIN_PAGE_ENTRIES = 16;
     private static final int MAX_PAGE_ENTRIES = 1024;
 
@@ -23,7 +21,7 @@ final class PagedIterator<T> implements Iterator<T> {
 
     private final TypedStore<?, ?> store;
     private final boolean descending;
-    private final TypedStore.Decoder<T> decoder;
+    private final TypedStore.Decoder<?> decoder;
 
     private Queue<Map.Entry<byte[], byte[]>> page = new ArrayDeque<>(0);
     private int pageEntries = MIN_PAGE_ENTRIES;
@@ -32,9 +30,8 @@ final class PagedIterator<T> implements Iterator<T> {
     private KeyRange remaining;
 
     private boolean lastPage;
-    private byte @Nullable [] removable;
 
-    PagedIterator(TypedStore<?, ?> store, KeyRange range, boolean descending, TypedStore.Decoder<T> decoder) {
+    PagedEntries(TypedStore<?, ?> store, KeyRange range, boolean descending, TypedStore.Decoder<?> decoder) {
         this.store = store;
         this.remaining = range;
         this.descending = descending;
@@ -42,11 +39,11 @@ final class PagedIterator<T> implements Iterator<T> {
     }
 
     @Override
-    public boolean hasNext() {
+    public Optional<Map.Entry<byte[], byte[]>> next() {
         if (page.isEmpty() && !lastPage && !remaining.isEmpty()) {
             advance(store.scan(remaining, descending, this::readPage));
         }
-        return !page.isEmpty();
+        return Optional.ofNullable(page.poll());
     }
 
     /** @param last whether the cursor reached the end of the range */
@@ -76,24 +73,5 @@ final class PagedIterator<T> implements Iterator<T> {
                     remaining.intersection(Bounds.after(next.entries().getLast().getKey(), false, descending));
             pageEntries = Math.min(MAX_PAGE_ENTRIES, 2 * pageEntries);
         }
-    }
-
-    @Override
-    public T next() {
-        if (!hasNext()) {
-            throw new NoSuchElementException();
-        }
-        Map.Entry<byte[], byte[]> stored = page.remove();
-        removable = stored.getKey();
-        return decoder.apply(stored.getKey(), stored.getValue());
-    }
-
-    @Override
-    public void remove() {
-        if (removable == null) {
-            throw new IllegalStateException("there is no entry to remove: call next() first");
-        }
-        store.delete(removable);
-        removable = null;
     }
 }
