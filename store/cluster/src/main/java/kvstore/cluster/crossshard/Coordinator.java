@@ -117,7 +117,7 @@ final class Coordinator {
                 parts.home().write(),
                 () -> waits.until(() -> !holds.isHeld(), deadline)
                         .thenCompose(free -> free
-                                ? attempt(locks.priority(deadline), parts, shards)
+                                ? attempt(locks.priority(parts.home().write(), deadline), parts, shards)
                                 : CompletableFuture.completedFuture(Outcome.LOCKED)));
         Callbacks.whenDone(attempt, (outcome, failure) -> {
             if (failure == null && outcome.kind() == Outcome.Kind.LOCKED) {

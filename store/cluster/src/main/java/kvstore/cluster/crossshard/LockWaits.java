@@ -13,6 +13,7 @@ import kvstore.cluster.state.Footprint;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.Steps;
 import kvstore.cluster.v1.Attempt;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Write;
 
 /**
@@ -22,6 +23,9 @@ import kvstore.net.v1.Write;
  * waits for attempts of a lower priority, and otherwise aborts. They therefore cannot deadlock, and of several that
  * compete for the same keys, one always proceeds. No attempt overtakes a waiting one of a higher priority, and no
  * prepare overtakes a waiting plain write, which overlapping read locks would otherwise starve.
+ *
+ * <p>A flush conflicts with every write, so in a busy shard it would always abort. It has the highest priority instead,
+ * and waits for the plain writes that are waiting. That cannot deadlock, because no transaction waits for a flush.
  */
 final class LockWaits {
 
@@ -48,9 +52,9 @@ final class LockWaits {
     }
 
     /** Returns the priority of a new attempt: how long its write has competed, which needs no shared clock. */
-    long priority(long deadline) {
+    long priority(Write part, long deadline) {
         long ageMillis = deadline() - deadline;
-        return ageMillis * TIE_BREAKERS + waits.random() % TIE_BREAKERS;
+        return ClearWrite.is(part) ? Long.MAX_VALUE : ageMillis * TIE_BREAKERS + waits.random() % TIE_BREAKERS;
     }
 
     /** Returns how long a write had competed when this attempt began. */
@@ -83,6 +87,15 @@ final class LockWaits {
     /** Returns whether a plain write waits for keys that a part would lock. */
     boolean hasWaitingWrite(Write part) {
         return !waitingWrites.isEmpty() && waitingWrites.stream().anyMatch(Footprint.of(part)::conflictsWith);
+    }
+
+    /** As {@link #propose}, once the plain writes that are waiting now have finished. */
+    CompletableFuture<Outcome> proposeFlush(Write step, Attempt attempt, BooleanSupplier mayLock, long deadline) {
+        List<Footprint> earlier = List.copyOf(waitingWrites);
+        return waits.until(() -> earlier.stream().noneMatch(waitingWrites::contains), deadline)
+                .thenCompose(finished -> finished && mayLock.getAsBoolean()
+                        ? propose(step, attempt, mayLock, deadline)
+                        : CompletableFuture.completedFuture(Outcome.LOCKED));
     }
 
     /**

@@ -24,6 +24,7 @@ import kvstore.cluster.v1.Vote;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
 import kvstore.net.link.Ranges;
+import kvstore.net.store.ClearWrite;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ReadPoint;
@@ -178,6 +179,10 @@ public final class ShardReplica {
         }
         Write part = Steps.part(write);
         // A prepare that waited for the hold would keep the locks in other held shards from draining.
+        if (ClearWrite.is(part)) {
+            return locks.proposeFlush(write, step.getPrepare(), () -> !holds.isHeld(), locks.deadline())
+                    .thenApply(outcome -> vote(step.getPrepare(), outcome));
+        }
         BooleanSupplier mayLock =
                 () -> !holds.isHeld() && !keyHolds.refuses(part, step.getPrepare()) && !locks.hasWaitingWrite(part);
         return !mayLock.getAsBoolean()

@@ -64,6 +64,11 @@ record Access(String text, Predicate<Map<ByteString, Value>> step) {
                 new Access(
                         key.toStringUtf8() + (hasTtl ? " gets a TTL" : " loses its TTL"),
                         state -> state.computeIfPresent(key, (same, old) -> new Value(old.bytes, hasTtl)) != null);
+            case CLEAR ->
+                new Access("all keys := absent", state -> {
+                    state.clear();
+                    return true;
+                });
             default -> throw new IllegalArgumentException("not a client's change: kind=" + change.getKind());
         };
     }

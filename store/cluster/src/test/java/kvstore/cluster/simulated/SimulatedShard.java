@@ -95,7 +95,8 @@ final class SimulatedShard implements Closeable {
             coverage.count(Situation.DELAYED_EXPIRY);
         }
         if (store.changes().last() > revision) {
-            store.changes().after(revision, Integer.MAX_VALUE).orElseThrow().stream()
+            // A flush discards the history. Any other gap fails the comparison with the acknowledged changes.
+            store.changes().after(revision, Integer.MAX_VALUE).orElse(List.of()).stream()
                     .flatMap(change -> change.events().stream())
                     .forEach(event -> applied.add(new Applied(event, simulation.now())));
             revision = store.changes().last();
