@@ -111,7 +111,18 @@ public final class RetryingService implements StoreService, Closeable {
 
     @Override
     public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
-        return service.scanSnapshot(range);
+        return scanSnapshot(range, System.nanoTime() + timeout.toNanos());
+    }
+
+    private CompletableFuture<Snapshot> scanSnapshot(KeyRange range, long endNanos) {
+        return service.scanSnapshot(range).exceptionallyCompose(failure -> {
+            if (Failures.ofRead(failure).getReason() != Reason.UNAVAILABLE || System.nanoTime() - endNanos >= 0) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            CompletableFuture<Void> paused = new CompletableFuture<>();
+            retry(() -> paused.complete(null), () -> paused.completeExceptionally(failure));
+            return paused.thenCompose(_ -> scanSnapshot(range, endNanos));
+        });
     }
 
     @Override

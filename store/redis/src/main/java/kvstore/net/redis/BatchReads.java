@@ -32,7 +32,7 @@ final class BatchReads {
     private static final int KEY_BYTES = 256;
 
     /** A snapshot is lost when the node that holds it fails, or closes it because it retains too much overwritten data. */
-    private static final int SNAPSHOT_ATTEMPTS = 10;
+    static final int SNAPSHOT_ATTEMPTS = 10;
 
     private final Map<ByteString, Found> found;
     private final Map<ByteString, Failure> failed = new HashMap<>();

@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.net.Claim;
 import kvstore.net.StoreService;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.Failures;
 import kvstore.net.memory.CursorMemory;
 import kvstore.net.redis.Command.Keys;
+import kvstore.net.v1.Failure.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +61,7 @@ final class ScanCommands {
     }
 
     private interface Look {
-        /** Returns {@code null} if the reply has to wait for the memory that was requested. */
+        /** Returns {@code null} to start over with another snapshot, once the memory that was requested is available. */
         @Nullable
         Answer at(Snapshot snapshot, KeyMemory memory) throws IOException;
     }
@@ -91,8 +94,25 @@ final class ScanCommands {
         KeyMemory memory = new KeyMemory(shared);
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         Callbacks.whenDone(answer, (done, failure) -> memory.cursor.close());
-        attempt(shared.service(), look, memory, answer);
+        attempt(shared.service(), repeatedIfLost(look), memory, answer);
         return answer;
+    }
+
+    /** The client has seen nothing of a snapshot that is lost, so the command can start over with another. */
+    private static Look repeatedIfLost(Look look) {
+        AtomicInteger losses = new AtomicInteger();
+        return (snapshot, memory) -> {
+            try {
+                return look.at(snapshot, memory);
+            } catch (IOException e) {
+                Reason reason = Failures.ofRead(e).getReason();
+                boolean isLost = reason == Reason.SNAPSHOT_GONE || reason == Reason.UNAVAILABLE;
+                if (!isLost || losses.incrementAndGet() == BatchReads.SNAPSHOT_ATTEMPTS) {
+                    throw e;
+                }
+                return null;
+            }
+        };
     }
 
     private void attempt(StoreService service, Look look, KeyMemory memory, CompletableFuture<Answer> answer) {

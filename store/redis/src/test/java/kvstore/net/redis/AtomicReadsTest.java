@@ -130,6 +130,19 @@ class AtomicReadsTest {
         assertThat(reader.ask("MGET a b")).startsWith("-TRYAGAIN");
     }
 
+    @ParameterizedTest
+    @CsvSource({"KEYS a, *1 $1 a", "SCAN 0 MATCH a, *2 $1 0 *1 $1 a", "DBSIZE, :3"})
+    void scanWaitsForTheNextLeaderAndStartsOverAfterItsSnapshotIsLost(String scan, String reply) throws IOException {
+        failingOpens.set(2);
+        assertThat(reader.ask(scan)).isEqualTo(reply);
+
+        lostSnapshots.set(2);
+        assertThat(reader.ask(scan)).isEqualTo(reply);
+
+        lostSnapshots.set(Integer.MAX_VALUE);
+        assertThat(reader.ask(scan)).startsWith("-TRYAGAIN");
+    }
+
     private static String lastReply(RawClient client, String commands) throws IOException {
         String reply = "";
         for (String command : commands.split("; ", -1)) {
@@ -203,6 +216,9 @@ class AtomicReadsTest {
 
         @Override
         public Cursor scan(KeyRange range) throws IOException {
+            if (lostSnapshots.getAndDecrement() > 0) {
+                throw new RefusedException(Reason.SNAPSHOT_GONE, "the leader needed the memory");
+            }
             return snapshot.scan(range);
         }
 
