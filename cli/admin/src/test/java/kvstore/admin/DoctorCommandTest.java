@@ -158,6 +158,20 @@ class DoctorCommandTest {
     }
 
     @Test
+    void doctorAdvisesNoResetThatWouldDeleteTheKeysThatAReadHasHidden() throws IOException {
+        run.kv("put", "a", "1", "--ttl", "1h");
+        long tomorrow = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+        Path mark = Files.createFile(data.resolve("CLOCK." + tomorrow));
+        assertThat(run.kv("get", "a")).isOne();
+
+        run.kv("doctor");
+
+        assertThat(said()).contains("CLOCK.*").doesNotContain("--reset-clock");
+        Files.delete(mark);
+        assertThat(run.kv("get", "a")).isZero();
+    }
+
+    @Test
     void resetClockRemovesTheWarningAndKeepsTheKeys() throws IOException {
         runStoreAYearAhead();
 

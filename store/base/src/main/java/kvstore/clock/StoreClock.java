@@ -207,7 +207,7 @@ final class StoreClock implements Closeable {
                     "the clock of the store in " + directory.path() + " is "
                             + TimeUnit.MILLISECONDS.toSeconds(aheadMillis)
                             + " s ahead of the machine's, so TTLs pause while the store is closed;"
-                            + " correct the machine's clock, or run 'kv doctor --reset-clock'");
+                            + " correct the machine's clock, or run 'kv doctor' for the remedy");
         }
     }
 

@@ -10,6 +10,7 @@ import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cli.terminal.Failures;
 import kvstore.clock.ClockReset;
+import kvstore.directory.ClockMarks;
 
 /** Checks that the clock by which a store expires keys is not ahead of the machine's clock. */
 final class ClockCheck {
@@ -32,15 +33,19 @@ final class ClockCheck {
         }
     }
 
-    private static Finding warning(Path directory, StoreOptions options, Duration ahead) {
+    private static Finding warning(Path directory, StoreOptions options, Duration ahead) throws IOException {
+        // A reset would delete the keys that the readers' marks only hide.
+        String remedy = ClockMarks.names(options.disk(), directory).isEmpty()
+                ? "close the store and run: kv doctor --reset-clock " + directory
+                : "a read had a wrong clock; before the next write, get the keys back that it expired, by deleting"
+                        + " the empty files " + directory.resolve("CLOCK") + ".*";
         Instant machine = Instant.ofEpochMilli(options.timeSource().wallMillis());
         return Finding.warning(
                         ABOUT,
                         "the store's clock (" + machine.plus(ahead).truncatedTo(ChronoUnit.SECONDS)
                                 + ") is ahead of the machine's (" + machine.truncatedTo(ChronoUnit.SECONDS)
                                 + "), so TTLs pause while the store is closed",
-                        "correct the machine's clock; if it is correct, close the store and run: kv doctor --reset-clock "
-                                + directory)
+                        "correct the machine's clock; if it is correct, " + remedy)
                 .with("clock_ahead_millis", ahead.toMillis());
     }
 }
