@@ -63,6 +63,9 @@ class OneShotIT {
 
         assertThat(kv.kv("-e", "leveled", "get", "a").out()).isEqualTo("leveled");
         assertThat(kv.kv("get", "a").out()).isEqualTo("week2");
+
+        Files.move(directory.resolve("data"), directory.resolve("elsewhere"));
+        assertThat(kv.kv("-e", "leveled", "get", "a").out()).isEqualTo("leveled");
     }
 
     @Test

@@ -185,8 +185,8 @@ public final class StoreFlags {
 
     /**
      * Returns the engine that {@code --engine} names if its store is next to the default directory: a week's, if another
-     * engine has taken that directory, or once had; a production engine's, if a week has. A student can thus go from
-     * engine to engine without naming directories.
+     * engine has taken that directory, or once had; a production engine's, if a week has, or once had. A student can thus go
+     * from engine to engine without naming directories.
      */
     Optional<String> displacedEngine() {
         if (mine || data != null || environment.variable("KV_DATA") != null || engine == null) {
@@ -195,10 +195,11 @@ public final class StoreFlags {
         try {
             Disk disk = RealDisk.instance();
             Optional<String> owner = DataDirectory.engineOf(Path.of(DATA), disk).map(Engines::label);
+            boolean exists = disk.exists(Path.of(DATA + "-" + engine));
             boolean isDisplaced = engine.matches(WEEK)
-                    ? disk.exists(Path.of(DATA + "-" + engine))
-                            || !owner.orElse(engine).equals(engine)
-                    : !engine.startsWith("week") && owner.orElse("").matches(WEEK);
+                    ? exists || !owner.orElse(engine).equals(engine)
+                    : !engine.startsWith("week")
+                            && owner.map(name -> name.matches(WEEK)).orElse(exists);
             return isDisplaced ? Optional.of(engine) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
