@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import kvstore.cluster.peers.Neighbours;
+import kvstore.net.StoreService;
 import kvstore.repeat.LongTest;
 
 /** Enforces the dependency rules between packages. */
@@ -436,7 +437,12 @@ class LayersIT {
             .as("libraries print nothing");
 
     @ArchTest
-    static final ArchTests storeService = ArchTests.in(StoreServiceRules.class);
+    static final ArchRule snapshotGetsFormsNoCycle = noClasses()
+            .that()
+            .haveSimpleName("SnapshotGets")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(StoreService.class);
 
     @ArchTest
     static final ArchRule exceptionsHaveTypes = NO_CLASSES_SHOULD_THROW_GENERIC_EXCEPTIONS;

@@ -17,8 +17,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * A wrapper that inherits a default method hides the wrapped object's own implementation, and the compiler does not
- * notice. A wrapper here is any class that implements one of the project's interfaces, and declares a field of that type.
- * It must override each default method, unless this test gives the reason for inheriting it.
+ * notice. A wrapper here is any class that implements one of the project's interfaces, and declares a field of that type or
+ * a subtype. It must override each default method, unless this test gives the reason for inheriting it.
  */
 @GateTest
 class WrappersIT {
@@ -52,6 +52,8 @@ class WrappersIT {
             // These wrap a single server, which has no users or groups. Each read must pass their own snapshot method.
             entry("QuorumReads", words(SINGLE_SERVER)),
             entry("StandbyService", words(SINGLE_SERVER, "StoreService.clear/0 StoreService.watch/2")),
+            // Likewise, and only Redis clients flush, which do not use this view.
+            entry("ShardView", words(SINGLE_SERVER, "StoreService.clear/0")),
             // Forwarding would bypass the change log and the fence.
             entry(
                     "LeadingStore",
@@ -74,27 +76,29 @@ class WrappersIT {
     }
 
     @Test
-    void wrappersOverrideEveryDefaultMethod() {
-        List<String> forgotten = ReflectionSupport.streamAllClassesInPackage(
+    void wrappersInheritExactlyTheListedDefaultMethods() {
+        List<String> inherited = ReflectionSupport.streamAllClassesInPackage(
                         "kvstore", WrappersIT::isProductionCode, name -> !name.matches(GENERATED_OR_WEEK))
                 .flatMap(type -> inheritedBy(type)
                         .map(WrappersIT::nameOf)
                         .filter(method -> !DERIVED.contains(method))
-                        .filter(method -> !INHERITED
-                                .getOrDefault(type.getSimpleName(), Set.of())
-                                .contains(method))
-                        .map(method -> type.getName() + " " + method))
+                        .map(method -> type.getSimpleName() + " " + method))
                 .toList();
 
-        assertThat(forgotten).isEmpty();
+        assertThat(inherited)
+                .containsExactlyInAnyOrderElementsOf(INHERITED.entrySet().stream()
+                        .flatMap(wrapper -> wrapper.getValue().stream().map(method -> wrapper.getKey() + " " + method))
+                        .toList());
     }
 
     @Test
     void inheritedMethodOfAWrapperIsFound() {
         record NoWrapper(String name) implements Sized {}
         record Wrapper(Sized inner) implements Sized {}
+        record WrapperOfAClass(NoWrapper inner) implements Sized {}
 
         assertThat(inheritedBy(Wrapper.class)).map(WrappersIT::nameOf).containsExactly("Sized.size/0");
+        assertThat(inheritedBy(WrapperOfAClass.class)).map(WrappersIT::nameOf).containsExactly("Sized.size/0");
         assertThat(inheritedBy(NoWrapper.class)).isEmpty();
     }
 
@@ -121,9 +125,7 @@ class WrappersIT {
         return Arrays.stream(type.getMethods())
                 .filter(Method::isDefault)
                 .filter(method -> method.getDeclaringClass().getName().startsWith("kvstore."))
-                .filter(method -> wrapped.stream()
-                        .anyMatch(field -> field.isInterface()
-                                && method.getDeclaringClass().isAssignableFrom(field)));
+                .filter(method -> wrapped.stream().anyMatch(method.getDeclaringClass()::isAssignableFrom));
     }
 
     private static String nameOf(Method method) {
