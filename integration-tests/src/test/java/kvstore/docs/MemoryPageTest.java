@@ -28,12 +28,14 @@ class MemoryPageTest {
                 .contains(table(MemoryPlan::ofServer), table(MemoryPlan::ofNode), table(MemoryPlan::ofDirectMemory));
     }
 
+    /** The two exceptions size a store within another application, which has no plan. */
     @Test
-    void onlyThePlanReadsTheSizeOfTheHeap() throws IOException {
+    void onlyThePlanAndTheLibrariesDefaultsReadTheSizeOfTheHeap() throws IOException {
         List<String> readers = new ArrayList<>();
         for (Path module : Project.modules()) {
             Path sources = module.resolve("src/main/java");
-            if (Project.relative(module).matches("store/.*|cli(/.*)?") && Files.isDirectory(sources)) {
+            if (Project.relative(module).matches("store/.*|cli(/.*)?|common|client|embedded|kafka-streams")
+                    && Files.isDirectory(sources)) {
                 try (Stream<Path> files = Files.walk(sources)) {
                     for (Path file : files.filter(Files::isRegularFile).toList()) {
                         if (Files.readString(file).contains(".maxMemory()")) {
@@ -44,7 +46,7 @@ class MemoryPageTest {
             }
         }
 
-        assertThat(readers).containsExactly("MemoryPlan.java");
+        assertThat(readers).containsExactlyInAnyOrder("MemoryPlan.java", "StoreOptions.java", "StoreConfig.java");
     }
 
     private static String table(Function<MemoryPlan, List<Share>> part) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Divides the heap and the direct memory of a process. Every limit that grows with the heap is defined here, so that the
- * limits of a server or a node together fit. {@code docs/operate/memory.md} prints the plan.
+ * Divides the heap and the direct memory of a process. Every limit of a server or a node that grows with the heap is
+ * defined here, so that together they fit. {@code docs/operate/memory.md} prints the plan. An embedded store has its
+ * own defaults, because the rest of its heap belongs to the application.
  *
  * @param directBytes the limit of direct buffers, which by default equals that of the heap
  */
