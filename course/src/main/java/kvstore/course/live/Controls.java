@@ -30,11 +30,11 @@ public final class Controls {
             case "compact" -> session.ask(LiveStore::compact);
             case "pace" -> {
                 Pace pace = pace(parameters.required("value"));
-                session.ask(live -> live.go(pace));
+                session.ask(live -> live.setPace(pace));
             }
             case "workload" -> {
-                LiveWorkload traffic = traffic(parameters.required("value"));
-                session.ask(live -> live.choose(traffic));
+                LiveWorkload workload = workload(parameters.required("value"));
+                session.ask(live -> live.setWorkload(workload));
             }
             case "engine" ->
                 session.beginAnew(named("engine", parameters.required("value"), session.engines(), Engines::label));
@@ -43,7 +43,7 @@ public final class Controls {
     }
 
     /** The workload of that name. */
-    public static LiveWorkload traffic(String name) {
+    public static LiveWorkload workload(String name) {
         return named("workload", name, List.of(LiveWorkload.values()), LiveWorkload::id);
     }
 

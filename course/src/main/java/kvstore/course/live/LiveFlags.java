@@ -19,7 +19,7 @@ final class LiveFlags {
     @Option(
             names = "--workload",
             paramLabel = "NAME",
-            completionCandidates = TrafficNames.class,
+            completionCandidates = WorkloadNames.class,
             description = "Initial workload: ${COMPLETION-CANDIDATES}. Default fillrandom.")
     String workload = "fillrandom";
 
@@ -63,7 +63,12 @@ final class LiveFlags {
                     + ", not " + ByteSize.exact(valueBytes));
         }
         LivePlan.Playing playing = new LivePlan.Playing(
-                Controls.traffic(workload), Controls.pace(pace), keys, (int) valueBytes, SEED, ByteSize.parse(maxSize));
+                Controls.workload(workload),
+                Controls.pace(pace),
+                keys,
+                (int) valueBytes,
+                SEED,
+                ByteSize.parse(maxSize));
         StoreOptions options = flags.storeOptions()
                 .withDurability(flags.durabilityOr("interval"))
                 .withMemtableBytes(flags.tuning.memtableBytesOr("256KB"));
@@ -73,7 +78,7 @@ final class LiveFlags {
     }
 
     /** For help and completion. */
-    static final class TrafficNames implements Iterable<String> {
+    static final class WorkloadNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
             return Arrays.stream(LiveWorkload.values()).map(LiveWorkload::id).iterator();

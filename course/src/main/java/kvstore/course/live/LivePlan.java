@@ -26,7 +26,7 @@ public record LivePlan(
      * @param seed the random seed
      * @param maxBytes the store size at which the workload stops
      */
-    public record Playing(LiveWorkload traffic, Pace pace, int keys, int valueBytes, long seed, long maxBytes) {}
+    public record Playing(LiveWorkload workload, Pace pace, int keys, int valueBytes, long seed, long maxBytes) {}
 
     /** Returns a copy with another engine. */
     LivePlan on(StorageEngine other) {
@@ -34,8 +34,8 @@ public record LivePlan(
     }
 
     /** Returns a copy with another initial workload and pace. */
-    LivePlan playing(LiveWorkload traffic, Pace pace) {
-        Playing next = new Playing(traffic, pace, playing.keys, playing.valueBytes, playing.seed, playing.maxBytes);
+    LivePlan playing(LiveWorkload workload, Pace pace) {
+        Playing next = new Playing(workload, pace, playing.keys, playing.valueBytes, playing.seed, playing.maxBytes);
         return new LivePlan(engine, options, directory, mayWriteToExisting, next);
     }
 }

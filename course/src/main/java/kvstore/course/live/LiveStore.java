@@ -68,7 +68,7 @@ final class LiveStore implements Closeable {
                 store,
                 new EntryGenerator(playing.keys(), playing.valueBytes(), playing.seed()),
                 new WorkloadPlayer.Bounds(playing.maxBytes(), MAX_TABLES),
-                playing.traffic(),
+                playing.workload(),
                 playing.pace());
     }
 
@@ -128,13 +128,13 @@ final class LiveStore implements Closeable {
         return player.state();
     }
 
-    void go(Pace pace) {
-        player.go(pace);
+    void setPace(Pace pace) {
+        player.setPace(pace);
         happenings.holdFor(pace.hold());
     }
 
-    void choose(LiveWorkload traffic) {
-        player.choose(traffic);
+    void setWorkload(LiveWorkload workload) {
+        player.setWorkload(workload);
     }
 
     /** Schedules a memtable flush in the background. */

@@ -117,7 +117,7 @@ public final class LiveViewSession implements Closeable {
                     + " without --data, or with another directory");
         }
         WorkloadPlayer.State played = live.played(); // the sampled state may predate recent commands
-        LivePlan next = plan.on(engine).playing(played.traffic(), played.pace());
+        LivePlan next = plan.on(engine).playing(played.workload(), played.pace());
         LiveStore before = live;
         try {
             live = LiveStore.open(next);

@@ -95,11 +95,11 @@ public final class Screen {
         line(
                 Colour.DIM,
                 Escaping.visible(about.directory().toString()) + (about.temporary() ? " (removed at the end)" : ""));
-        line(null, player.traffic().id() + " " + player.traffic().description());
+        line(null, player.workload().id() + " " + player.workload().description());
         String rate = String.format(Locale.ROOT, "%,d operations, %,d a second", player.operations(), state.rate());
         line(null, rate + "  " + sparks(state.perSecond(), columns - rate.length() - 3));
-        if (player.stopped() != null) {
-            line(Colour.RED, "stopped: " + player.stopped());
+        if (player.stopReason() != null) {
+            line(Colour.RED, "stopped: " + player.stopReason());
         } else if (!about.mayWrite()) {
             line(Colour.YELLOW, "the store was there before: nothing is written without --write");
         } else {

@@ -42,8 +42,8 @@ final class StateJson {
             choice(json, Engines.label(engine), engine.description());
         }
         json.endArray().name("workloads").beginArray();
-        for (LiveWorkload traffic : LiveWorkload.values()) {
-            choice(json, traffic.id(), traffic.description());
+        for (LiveWorkload workload : LiveWorkload.values()) {
+            choice(json, workload.id(), workload.description());
         }
         json.endArray().name("paces").beginArray();
         for (Pace pace : Pace.values()) {
@@ -87,11 +87,11 @@ final class StateJson {
     }
 
     private void player(WorkloadPlayer.State player) throws IOException {
-        json.name("workload").value(player.traffic().id());
+        json.name("workload").value(player.workload().id());
         json.name("pace").value(player.pace().id());
         json.name("playing").value(player.playing());
         json.name("operations").value(player.operations());
-        json.name("stopped").value(player.stopped());
+        json.name("stopped").value(player.stopReason());
         json.name("rate").value(state.rate());
         json.name("rates").beginArray();
         for (long rate : state.perSecond()) {

@@ -153,13 +153,13 @@ public final class TerminalView {
         List<Pace> paces = List.of(Pace.values());
         int next = paces.indexOf(session.state().player().pace()) + change;
         Pace chosen = paces.get(Math.max(0, Math.min(paces.size() - 1, next)));
-        session.ask(live -> live.go(chosen));
+        session.ask(live -> live.setPace(chosen));
         message = chosen.id() + ": " + chosen.description();
     }
 
     private void nextWorkload() throws BusyException {
-        LiveWorkload chosen = successor(session.state().player().traffic(), List.of(LiveWorkload.values()));
-        session.ask(live -> live.choose(chosen));
+        LiveWorkload chosen = successor(session.state().player().workload(), List.of(LiveWorkload.values()));
+        session.ask(live -> live.setWorkload(chosen));
     }
 
     private static <T> T successor(T current, List<T> all) {

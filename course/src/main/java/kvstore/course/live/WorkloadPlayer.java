@@ -26,13 +26,13 @@ final class WorkloadPlayer implements Closeable {
     private final Thread thread = new Thread(this::run, "kv-workload");
 
     private final Object monitor = new Object();
-    private LiveWorkload traffic;
+    private LiveWorkload workload;
     private Pace pace;
     private boolean playing;
-    private int steps;
+    private int pendingSteps;
     private boolean closing;
     private boolean ended;
-    private @Nullable String stopped;
+    private @Nullable String stopReason;
     private long nextSizeCheck;
 
     /** Written only by the workload thread. */
@@ -46,22 +46,22 @@ final class WorkloadPlayer implements Closeable {
     /**
      * A snapshot of the player's state.
      *
-     * @param stopped the reason for an automatic stop, or {@code null}
+     * @param stopReason the reason for an automatic stop, or {@code null}
      * @param last the most recent explained operation; {@code null} once unexplained operations have followed
      */
     record State(
-            LiveWorkload traffic,
+            LiveWorkload workload,
             Pace pace,
             boolean playing,
             long operations,
-            @Nullable String stopped,
+            @Nullable String stopReason,
             @Nullable ExplainedOperation last) {}
 
-    WorkloadPlayer(KeyValueStore store, EntryGenerator entries, Bounds bounds, LiveWorkload traffic, Pace pace) {
+    WorkloadPlayer(KeyValueStore store, EntryGenerator entries, Bounds bounds, LiveWorkload workload, Pace pace) {
         this.store = store;
         this.entries = entries;
         this.bounds = bounds;
-        this.traffic = traffic;
+        this.workload = workload;
         this.pace = pace;
         thread.setDaemon(true);
     }
@@ -73,7 +73,7 @@ final class WorkloadPlayer implements Closeable {
     void play() {
         synchronized (monitor) {
             playing = true;
-            stopped = null;
+            stopReason = null;
             monitor.notifyAll();
         }
     }
@@ -92,27 +92,27 @@ final class WorkloadPlayer implements Closeable {
      */
     void step() throws BusyException {
         synchronized (monitor) {
-            if (steps >= MAX_STEPS) {
+            if (pendingSteps >= MAX_STEPS) {
                 throw new BusyException(
                         MAX_STEPS + " steps are waiting to be done already; ask for more when they are");
             }
             playing = false;
-            stopped = null;
-            steps++;
+            stopReason = null;
+            pendingSteps++;
             monitor.notifyAll();
         }
     }
 
-    void go(Pace next) {
+    void setPace(Pace next) {
         synchronized (monitor) {
             pace = next;
             monitor.notifyAll();
         }
     }
 
-    void choose(LiveWorkload next) {
+    void setWorkload(LiveWorkload next) {
         synchronized (monitor) {
-            traffic = next;
+            workload = next;
             monitor.notifyAll();
         }
     }
@@ -120,7 +120,7 @@ final class WorkloadPlayer implements Closeable {
     State state() {
         synchronized (monitor) {
             ExplainedOperation explained = last;
-            return new State(traffic, pace, playing, operations, stopped, explained);
+            return new State(workload, pace, playing, operations, stopReason, explained);
         }
     }
 
@@ -145,12 +145,12 @@ final class WorkloadPlayer implements Closeable {
     }
 
     /** A batch of operations to execute before the controls are checked again. */
-    private record Slice(LiveWorkload traffic, int operations, boolean explained, long nanos) {}
+    private record Slice(LiveWorkload workload, int operations, boolean explained, long nanos) {}
 
     private void run() {
         try {
-            for (Slice slice = await(); slice != null; slice = await()) {
-                playAndRest(slice);
+            for (Slice slice = awaitSlice(); slice != null; slice = awaitSlice()) {
+                playAtPace(slice);
             }
         } catch (InterruptedException e) {
             stop("it was interrupted"); // happens only at process shutdown
@@ -162,36 +162,36 @@ final class WorkloadPlayer implements Closeable {
         }
     }
 
-    private void playAndRest(Slice slice) throws InterruptedException {
+    private void playAtPace(Slice slice) throws InterruptedException {
         long begun = System.nanoTime();
         try {
             play(slice);
         } catch (IOException | RuntimeException | Error e) { // otherwise the state would stay "playing" forever
             stop(Failures.message(e));
         }
-        rest(begun + slice.nanos);
+        sleepUntil(begun + slice.nanos);
     }
 
-    private @Nullable Slice await() throws InterruptedException {
+    private @Nullable Slice awaitSlice() throws InterruptedException {
         synchronized (monitor) {
-            while (!playing && steps == 0 && !closing) {
+            while (!playing && pendingSteps == 0 && !closing) {
                 monitor.wait();
             }
             if (closing) {
                 return null;
             }
-            if (steps > 0) {
-                steps--;
-                return new Slice(traffic, 1, true, 0);
+            if (pendingSteps > 0) {
+                pendingSteps--;
+                return new Slice(workload, 1, true, 0);
             }
-            return new Slice(traffic, pace.sliceOperations(), pace.explains(), pace.sliceNanos());
+            return new Slice(workload, pace.sliceOperations(), pace.explains(), pace.sliceNanos());
         }
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
     private void play(Slice slice) throws IOException {
         for (int i = 0; i < slice.operations; i++) {
-            Operation operation = slice.traffic.next(entries);
+            Operation operation = slice.workload.next(entries);
             if (slice.explained) {
                 ExplainedOperation explained = operation.explain(store);
                 operations++; // count before publishing, so that readers see it counted
@@ -206,14 +206,14 @@ final class WorkloadPlayer implements Closeable {
         }
         if (System.nanoTime() - nextSizeCheck >= 0) {
             nextSizeCheck = System.nanoTime() + SIZE_CHECK_NANOS;
-            String reached = reached();
-            if (reached != null) {
-                stop(reached);
+            String reason = exceededBound();
+            if (reason != null) {
+                stop(reason);
             }
         }
     }
 
-    private @Nullable String reached() {
+    private @Nullable String exceededBound() {
         StoreSize size = StoreSize.of(store.picture());
         if (size.bytes() >= bounds.bytes) {
             return "the store has reached " + size.words() + ", the limit that --max-size sets";
@@ -224,21 +224,21 @@ final class WorkloadPlayer implements Closeable {
         return null;
     }
 
-    private void rest(long until) throws InterruptedException {
+    private void sleepUntil(long deadline) throws InterruptedException {
         synchronized (monitor) {
-            for (long left = until - System.nanoTime();
+            for (long left = deadline - System.nanoTime();
                     left > 0 && playing && !closing;
-                    left = until - System.nanoTime()) {
+                    left = deadline - System.nanoTime()) {
                 TimeUnit.NANOSECONDS.timedWait(monitor, left);
             }
         }
     }
 
-    private void stop(String why) {
+    private void stop(String reason) {
         synchronized (monitor) {
             playing = false;
-            steps = 0;
-            stopped = why;
+            pendingSteps = 0;
+            stopReason = reason;
         }
     }
 }

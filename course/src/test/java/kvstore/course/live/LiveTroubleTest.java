@@ -83,8 +83,8 @@ class LiveTroubleTest {
 
             session.play();
 
-            LiveState stopped = Sessions.await(session, now -> now.player().stopped() != null);
-            assertThat(stopped.player().stopped()).contains("AssertionError: broken");
+            LiveState stopped = Sessions.await(session, now -> now.player().stopReason() != null);
+            assertThat(stopped.player().stopReason()).contains("AssertionError: broken");
             assertThat(stopped.player().playing()).isFalse();
         }
     }

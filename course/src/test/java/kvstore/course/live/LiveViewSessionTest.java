@@ -28,7 +28,7 @@ class LiveViewSessionTest {
     @LongTest
     void workloadRunsOnTheStoreUntilItIsPaused(String engine) throws Exception {
         try (LiveViewSession session = Sessions.begin(engine)) {
-            session.ask(live -> live.go(Pace.RUN)); // slow enough to stay far below the store's limits
+            session.ask(live -> live.setPace(Pace.RUN)); // slow enough to stay far below the store's limits
             session.play();
             Sessions.await(session, state -> state.player().operations() > 100);
 
@@ -36,22 +36,22 @@ class LiveViewSessionTest {
 
             LiveState paused = Sessions.await(session, state -> !state.player().playing());
             assertThat(paused.picture().log().lastOperation()).isPositive();
-            assertThat(paused.player().stopped()).isNull();
+            assertThat(paused.player().stopReason()).isNull();
         }
     }
 
     @ParameterizedTest
     @EnumSource(LiveWorkload.class)
     @LongTest
-    void everyWorkloadRuns(LiveWorkload traffic) throws Exception {
+    void everyWorkloadRuns(LiveWorkload workload) throws Exception {
         try (LiveViewSession session = Sessions.begin("leveled")) {
-            session.ask(live -> live.choose(traffic));
+            session.ask(live -> live.setWorkload(workload));
             session.play();
 
             LiveState state = Sessions.await(session, now -> now.player().operations() > 500);
 
-            assertThat(state.player().traffic()).isEqualTo(traffic);
-            assertThat(state.player().stopped()).isNull();
+            assertThat(state.player().workload()).isEqualTo(workload);
+            assertThat(state.player().stopReason()).isNull();
         }
     }
 
@@ -91,7 +91,7 @@ class LiveViewSessionTest {
     @LongTest
     void slowMotionHoldsAFlushSoThatItIsSeen() throws Exception {
         try (LiveViewSession session = Sessions.begin("leveled")) {
-            session.ask(live -> live.go(Pace.SLOW));
+            session.ask(live -> live.setPace(Pace.SLOW));
             session.ask(LiveStore::step);
             Sessions.await(session, now -> now.player().operations() == 1);
 
@@ -135,10 +135,10 @@ class LiveViewSessionTest {
         try (LiveViewSession session = LiveViewSession.begin(small)) {
             session.play();
 
-            LiveState state = Sessions.await(session, now -> now.player().stopped() != null);
+            LiveState state = Sessions.await(session, now -> now.player().stopReason() != null);
 
             assertThat(state.player().playing()).isFalse();
-            assertThat(state.player().stopped()).startsWith("the store has reached ");
+            assertThat(state.player().stopReason()).startsWith("the store has reached ");
         }
     }
 

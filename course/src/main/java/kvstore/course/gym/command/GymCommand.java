@@ -49,8 +49,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "For example: kv gym -w echo --bin ./echo.py",
-            "The program speaks Maelstrom's protocol: JSON messages on standard input and output. docs/course/gym.md describes"
-                    + " it. Exit status 3 if the program is wrong."
+            "The program speaks Maelstrom's protocol: JSON messages on standard input and output."
+                    + " docs/course/gym.md describes it. Exit status 3 if the program is wrong."
         })
 @Uses(
         value = MINE,

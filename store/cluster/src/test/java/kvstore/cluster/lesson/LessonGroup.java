@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Three voters and a learner on the course's Raft, with fault injection. Any number of nodes may be down at once. */
 final class LessonGroup extends Group {
     private static final int VOTERS = 3;
-    private static final int SOME_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(60);
+    private static final int MAX_DELAY_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(60);
 
     /** Events that a test counts to check that its histories exercise enough faults. */
     enum Incident {
@@ -37,7 +37,7 @@ final class LessonGroup extends Group {
     private final Map<Incident, Integer> incidents;
     private final List<String> away = new ArrayList<>();
     private boolean operatorWaits;
-    private int troubles;
+    private int pendingFaults;
 
     /** @param incidents counters that this group increments */
     LessonGroup(long seed, Map<Incident, Integer> incidents) throws IOException {
@@ -70,7 +70,7 @@ final class LessonGroup extends Group {
 
     @Override
     protected boolean isUpToDate() {
-        String id = troubles == 0 && away.isEmpty() ? leader() : null;
+        String id = pendingFaults == 0 && away.isEmpty() ? leader() : null;
         if (id == null) {
             return false;
         }
@@ -81,14 +81,14 @@ final class LessonGroup extends Group {
     }
 
     @Override
-    protected void trouble() {
-        troubles++;
-        later(SOME_NANOS, () -> {
+    protected void scheduleFault() {
+        pendingFaults++;
+        later(MAX_DELAY_NANOS, () -> {
             SimulatedNode node = likelyLeader();
             if (!away.contains(node.id())) {
-                trouble(node);
+                injectFault(node);
             }
-            troubles--;
+            pendingFaults--;
         });
     }
 
@@ -96,7 +96,7 @@ final class LessonGroup extends Group {
         simulation.after(simulation.draw(maxNanos), work.unchecked());
     }
 
-    private void trouble(SimulatedNode node) throws IOException {
+    private void injectFault(SimulatedNode node) throws IOException {
         GroupMember member = node.member();
         switch (simulation.draw(10)) {
             case 0 -> node.shortenLog();
@@ -117,7 +117,7 @@ final class LessonGroup extends Group {
         count(incident, 1);
         away.add(node.id());
         leaving.run();
-        later(3 * SOME_NANOS, () -> {
+        later(3 * MAX_DELAY_NANOS, () -> {
             if (simulation.oneIn(3)) {
                 shortenLogsBut(node);
             }

@@ -48,7 +48,7 @@ class DemotedVoterIT {
     @ValueSource(booleans = {false, true})
     void removedMemberStartsNoElection(boolean isNotified) throws Exception {
         try (TestGroup group = new TestGroup(directory, 3)) {
-            group.letCopiesHang();
+            group.hangSnapshotTransfers();
             group.start("n3");
             ScriptedPeer leader = new ScriptedPeer(group, "n1", "n3");
             leader.append(List.of(ScriptedPeer.stable(0, group.members(), List.of())));

@@ -137,9 +137,9 @@ class LeaderProgressIT {
         }
         group.purge(leader, missed);
         String other = group.nameOf(group.follower());
-        group.letCopiesHang();
+        group.hangSnapshotTransfers();
         group.start(lagging);
-        Eventually.isTrue(() -> group.copies() > 0);
+        Eventually.isTrue(() -> group.snapshotTransfers() > 0);
         group.stop(other);
 
         CompletableFuture<?> write = leader.write(put("key", "value"));

@@ -214,11 +214,11 @@ class LogRetentionIT {
     }
 
     private static void assertCatchesUpFromTheLog(TestGroup group, Absence absent) throws Exception {
-        int copies = group.copies();
+        int copies = group.snapshotTransfers();
         group.start(absent.name());
         GroupMember returned = group.member(absent.name());
         Eventually.isTrue(() -> !TestGroup.get(returned, "random23").isEmpty());
-        assertThat(group.copies()).as("snapshot transfers").isEqualTo(copies);
+        assertThat(group.snapshotTransfers()).as("snapshot transfers").isEqualTo(copies);
     }
 
     private interface Scenario {
@@ -252,9 +252,9 @@ class LogRetentionIT {
         group.stop(lagging);
         writeSegments(group);
         Eventually.isTrue(() -> firstEntryAfterShortening(group) > 2);
-        group.letCopiesHang();
+        group.hangSnapshotTransfers();
         group.start(lagging);
-        Eventually.isTrue(() -> group.copies() > 0);
+        Eventually.isTrue(() -> group.snapshotTransfers() > 0);
         return lagging;
     }
 

@@ -36,7 +36,7 @@ class LogSenderIT {
 
             assertFollowerCompletesTheQuorum(group);
 
-            assertThat(group.copies()).as("snapshot transfers").isPositive();
+            assertThat(group.snapshotTransfers()).as("snapshot transfers").isPositive();
         }
     }
 
@@ -70,7 +70,7 @@ class LogSenderIT {
 
             assertFollowerCompletesTheQuorum(group);
 
-            assertThat(group.copies()).as("snapshot transfers").isZero();
+            assertThat(group.snapshotTransfers()).as("snapshot transfers").isZero();
         }
     }
 

@@ -104,7 +104,9 @@ class RatisMemberIT {
 
                 String last = "k" + (1_000 * round + 9);
                 Eventually.isTrue(() -> !TestGroup.get(group.member(away), last).isEmpty());
-                assertThat(group.copies()).as("copies in round " + round).isGreaterThanOrEqualTo(round);
+                assertThat(group.snapshotTransfers())
+                        .as("snapshot transfers in round " + round)
+                        .isGreaterThanOrEqualTo(round);
                 group.write(TestGroup.put("then" + round, "1"));
                 String then = "then" + round;
                 Eventually.isTrue(() -> TestGroup.get(group.member(away), then).equals("1"));
@@ -157,9 +159,9 @@ class RatisMemberIT {
             group.startAll();
             String away = group.nameOf(group.follower());
             leaveBehind(group, away, 1);
-            group.letCopiesHang();
+            group.hangSnapshotTransfers();
             group.start(away);
-            Eventually.isTrue(() -> group.copies() > 0);
+            Eventually.isTrue(() -> group.snapshotTransfers() > 0);
 
             group.member(away).shortenLog();
             group.stop(away); // neither shortenLog() nor stop() waits for the snapshot
@@ -172,12 +174,12 @@ class RatisMemberIT {
             group.startAll();
             String away = group.nameOf(group.follower());
             leaveBehind(group, away, 1);
-            group.letCopiesFindNoRoom();
+            group.failSnapshotsWithFullDisk();
 
             group.start(away);
 
             Eventually.isTrue(() -> !group.member(away).isAlive());
-            assertThat(group.copies()).as("copies that it has asked for").isPositive();
+            assertThat(group.snapshotTransfers()).as("snapshot transfers").isPositive();
         }
     }
 
@@ -188,7 +190,7 @@ class RatisMemberIT {
             String away = group.nameOf(group.follower());
             long last = goOnWithout(group, away, 1);
             group.purge(group.leader(), last + 1); // otherwise the next leader could send log entries
-            group.letSourcesEnd();
+            group.stopSendersAfterSnapshots();
 
             group.start(away);
             Eventually.isTrue(() -> group.running().size() == 2);
@@ -273,7 +275,7 @@ class RatisMemberIT {
 
             String damaged = group.nameOf(group.follower());
             group.stop(damaged);
-            group.changeBehindTheBackOf(damaged);
+            group.corruptDataOf(damaged);
             group.start(damaged);
             long second = group.leader().takeChecksum().get(5, TimeUnit.MINUTES);
 

@@ -55,11 +55,11 @@ public final class TestGroup implements Closeable {
     private final UUID id = UUID.randomUUID();
     private final List<Member> members = new ArrayList<>();
     private final Map<String, TestMember> running = new ConcurrentSkipListMap<>();
-    private final AtomicInteger copies = new AtomicInteger();
+    private final AtomicInteger snapshotTransfers = new AtomicInteger();
     private final LimitedDisk disk = new LimitedDisk();
-    private volatile boolean copiesHang;
-    private volatile boolean sourcesEnd;
-    private volatile boolean copiesFindNoRoom;
+    private volatile boolean transfersHang;
+    private volatile boolean sendersStop;
+    private volatile boolean receiversDiskIsFull;
 
     public TestGroup(Path directory, int size) throws IOException {
         this(directory, size, TestCluster.STABLE);
@@ -112,7 +112,7 @@ public final class TestGroup implements Closeable {
 
     /** @param first the initial members; empty for a member that joins later */
     GroupMember start(Member member, List<Member> first) throws IOException {
-        return start(member, first, this::copy);
+        return start(member, first, this::transferSnapshot);
     }
 
     GroupMember start(Member member, List<Member> first, StateSource snapshots) throws IOException {
@@ -133,48 +133,49 @@ public final class TestGroup implements Closeable {
         return disk;
     }
 
-    void letCopiesFindNoRoom() {
-        copiesFindNoRoom = true;
+    /** Makes later snapshot transfers fail, as if the receiver's disk were full. */
+    void failSnapshotsWithFullDisk() {
+        receiversDiskIsFull = true;
     }
 
     /** Transfers a snapshot from another member without a network. */
-    private void copy(Member from, Path target, CompletableFuture<?> cancelled) throws IOException {
-        copies.incrementAndGet();
-        if (copiesFindNoRoom) {
+    private void transferSnapshot(Member from, Path target, CompletableFuture<?> cancelled) throws IOException {
+        snapshotTransfers.incrementAndGet();
+        if (receiversDiskIsFull) {
             throw new SnapshotWriteException(new IOException("No space left on device"));
         }
-        if (copiesHang) {
+        if (transfersHang) {
             cancelled.join();
-            throw new IOException("the copy was cancelled");
+            throw new IOException("the transfer was cancelled");
         }
-        Path copy = directory.resolve("copy-for-" + UUID.randomUUID());
+        Path snapshot = directory.resolve("snapshot-" + UUID.randomUUID());
         member(from.getId()).use(store -> {
-            store.copyTo(copy);
-            return copy;
+            store.copyTo(snapshot);
+            return snapshot;
         });
-        try (Stream<Path> files = Files.list(copy)) {
+        try (Stream<Path> files = Files.list(snapshot)) {
             for (Path file : files.toList()) {
                 Files.copy(file, target.resolve(file.getFileName()));
             }
         }
-        if (sourcesEnd) {
+        if (sendersStop) {
             stop(from.getId());
         }
     }
 
     /** Returns the number of snapshot transfers attempted. */
-    int copies() {
-        return copies.get();
+    int snapshotTransfers() {
+        return snapshotTransfers.get();
     }
 
     /** Makes later snapshot transfers hang until they are cancelled. */
-    void letCopiesHang() {
-        copiesHang = true;
+    void hangSnapshotTransfers() {
+        transfersHang = true;
     }
 
     /** Makes a member stop after sending a snapshot, before it gets the acknowledgement. */
-    void letSourcesEnd() {
-        sourcesEnd = true;
+    void stopSendersAfterSnapshots() {
+        sendersStop = true;
     }
 
     Path directoryOf(String name) {
@@ -300,7 +301,7 @@ public final class TestGroup implements Closeable {
     }
 
     /** Modifies the data of a stopped member, as memory corruption might. */
-    void changeBehindTheBackOf(String name) throws IOException {
+    void corruptDataOf(String name) throws IOException {
         StateDirectories states = new StateDirectories(directory.resolve(name).resolve("data"), RealDisk.instance());
         try (GroupStore store = GroupStore.open(states.current(), StoreOptions.defaults())) {
             Progress progress = store.progress();

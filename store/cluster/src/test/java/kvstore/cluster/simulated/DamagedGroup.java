@@ -168,7 +168,7 @@ final class DamagedGroup extends Group {
     }
 
     @Override
-    protected void trouble() {
+    protected void scheduleFault() {
         simulation.afterMillis(10 + simulation.draw(SOME_MILLIS), () -> {
             SimulatedNode victim = simulation.oneOf(nodes.values().stream()
                     .filter(node -> node.id().equals(log.leader()) == (combination.victim == Victim.LEADER))

@@ -74,7 +74,7 @@ public abstract class Group implements Closeable {
     protected abstract @Nullable String leader();
 
     /** Schedules a fault on a node, often the leader. */
-    protected abstract void trouble();
+    protected abstract void scheduleFault();
 
     /** Returns whether all nodes are up and caught up. */
     protected abstract boolean isUpToDate();

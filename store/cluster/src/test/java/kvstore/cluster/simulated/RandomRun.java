@@ -76,7 +76,7 @@ final class RandomRun {
         }
         for (int faults = simulation.draw(MAX_NODE_FAULTS + 1); faults > 0; faults--) {
             SimulatedGroup group = cluster.group(simulation.draw(ShardNetwork.SHARDS));
-            simulation.afterMillis(simulation.draw(NODE_FAULTS_MILLIS), group::trouble);
+            simulation.afterMillis(simulation.draw(NODE_FAULTS_MILLIS), group::scheduleFault);
         }
         run.endFaultsAfter(FAULTS_MILLIS);
         return run;

@@ -9,16 +9,16 @@ import kvstore.consensus.Peer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three nodes on a {@link SimulatedLog}, with fault injection. {@link #trouble()} takes at most one down at a time,
+ * Three nodes on a {@link SimulatedLog}, with fault injection. {@link #scheduleFault()} takes at most one down at a time,
  * so the group stays available.
  */
 final class SimulatedGroup extends Group {
     private static final int NODES = 3;
-    private static final int SOME_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(60);
+    private static final int MAX_DELAY_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(60);
 
     private final SimulatedLog log = new SimulatedLog(peers(NODES));
     private final SimulatedNode.Setup setup;
-    private boolean oneIsAway;
+    private boolean isNodeDown;
 
     SimulatedGroup(long seed) throws IOException {
         this(new Simulation(seed), SimulatedNode.Setup.UNSHARDED, 1);
@@ -64,24 +64,24 @@ final class SimulatedGroup extends Group {
     }
 
     @Override
-    protected void trouble() {
-        simulation.after(simulation.draw(SOME_NANOS), () -> {
+    protected void scheduleFault() {
+        simulation.after(simulation.draw(MAX_DELAY_NANOS), () -> {
             try {
-                trouble(likelyLeader());
+                injectFault(likelyLeader());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
     }
 
-    private void trouble(SimulatedNode node) throws IOException {
+    private void injectFault(SimulatedNode node) throws IOException {
         if (!node.isRunning()) {
             return;
         }
         switch (simulation.draw(8)) {
             case 0 -> node.shortenLog();
-            case 1 -> leave(node, this::kill);
-            case 2, 3, 4 -> leave(node, cut -> inLog(cut).cutOff(true));
+            case 1 -> takeDown(node, this::kill);
+            case 2, 3, 4 -> takeDown(node, cut -> memberOf(cut).cutOff(true));
             default -> electAnother(node);
         }
     }
@@ -93,7 +93,7 @@ final class SimulatedGroup extends Group {
 
     /** Partitions a node from its peers, or reconnects it. */
     void cutOff(String id, boolean cutOff) {
-        inLog(node(id)).cutOff(cutOff);
+        memberOf(node(id)).cutOff(cutOff);
     }
 
     void kill(SimulatedNode node) throws IOException {
@@ -102,44 +102,45 @@ final class SimulatedGroup extends Group {
     }
 
     /** A way of taking a node down. */
-    private interface Leaving {
-        void leave(SimulatedNode node) throws IOException;
+    private interface Outage {
+        void begin(SimulatedNode node) throws IOException;
     }
 
-    private void leave(SimulatedNode node, Leaving way) throws IOException {
-        if (!oneIsAway) {
-            oneIsAway = true;
-            way.leave(node);
-            simulation.after(simulation.draw(SOME_NANOS), () -> comeBack(node));
+    private void takeDown(SimulatedNode node, Outage outage) throws IOException {
+        if (!isNodeDown) {
+            isNodeDown = true;
+            outage.begin(node);
+            simulation.after(simulation.draw(MAX_DELAY_NANOS), () -> bringBack(node));
             electIfNecessary(node);
         }
     }
 
     /** The other nodes detect the failure after a delay. */
-    private void electIfNecessary(SimulatedNode away) {
-        simulation.after(simulation.draw(SOME_NANOS), () -> {
+    private void electIfNecessary(SimulatedNode down) {
+        simulation.after(simulation.draw(MAX_DELAY_NANOS), () -> {
             String leader = log.leader();
-            if (leader == null || (leader.equals(away.id()) && oneIsAway)) {
-                electAnother(away);
+            if (leader == null || (leader.equals(down.id()) && isNodeDown)) {
+                electAnother(down);
             }
         });
     }
 
-    private void electAnother(SimulatedNode than) {
+    private void electAnother(SimulatedNode excluded) {
         List<SimulatedNode> others = nodes.values().stream()
-                .filter(node -> node != than && node.isRunning() && !inLog(node).isCutOff())
+                .filter(node ->
+                        node != excluded && node.isRunning() && !memberOf(node).isCutOff())
                 .toList();
         log.elect(simulation.oneOf(others).id());
     }
 
-    private void comeBack(SimulatedNode node) {
+    private void bringBack(SimulatedNode node) {
         try {
             if (node.isRunning()) {
-                inLog(node).cutOff(false);
+                memberOf(node).cutOff(false);
             } else {
                 node.start();
             }
-            oneIsAway = false;
+            isNodeDown = false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -147,12 +148,12 @@ final class SimulatedGroup extends Group {
 
     @Override
     protected boolean isUpToDate() {
-        return !oneIsAway
+        return !isNodeDown
                 && log.leader() != null
-                && nodes.values().stream().allMatch(node -> inLog(node).isUpToDate());
+                && nodes.values().stream().allMatch(node -> memberOf(node).isUpToDate());
     }
 
-    private SimulatedMember<?, ?> inLog(SimulatedNode node) {
+    private SimulatedMember<?, ?> memberOf(SimulatedNode node) {
         return Objects.requireNonNull(log.member(node.id()));
     }
 }

@@ -10,9 +10,9 @@ import kvstore.history.History;
  *
  * @param clients the number of clients
  * @param requests the number of requests per client
- * @param troubles the number of node faults
+ * @param faults the number of node faults
  */
-public record SimulatedHistory(int clients, int requests, int troubles) {
+public record SimulatedHistory(int clients, int requests, int faults) {
     private static final int MAX_CLIENTS = 4;
     private static final int MAX_REQUESTS = 7;
     private static final int MAX_TROUBLES = 2;
@@ -42,8 +42,8 @@ public record SimulatedHistory(int clients, int requests, int troubles) {
             all.add(new SimulatedClient("c" + i, keys, requests, group));
         }
         all.forEach(SimulatedClient::begin);
-        for (int i = 0; i < troubles; i++) {
-            group.trouble();
+        for (int i = 0; i < faults; i++) {
+            group.scheduleFault();
         }
         group.runUntil(() -> all.stream().allMatch(SimulatedClient::isDone));
         List<Call> calls =

@@ -69,11 +69,15 @@ final class Backend implements Replica, Closeable {
     /** When a write through this node was last acknowledged. */
     private volatile long acknowledgedNanos = System.nanoTime();
 
-    /** Separate pools, so that long scans do not delay gets. */
+    /** Reads of one key. The three pools are separate, so that neither long scans nor large responses delay them. */
     private final ExecutorService gets = Workers.few("kv-etcd-get");
 
+    /** Reads of ranges, and other work that may block. */
     private final ExecutorService scans = Workers.few("kv-etcd-scan");
+
+    /** Work on responses that are known to be large. */
     private final ExecutorService bulk = Workers.few("kv-etcd-bulk");
+
     private final InlineReads latestGets = new InlineReads(new LatencyAverage(), gets);
 
     /** @param hasCaughtUp whether this replica has every write that was committed before the node started */
@@ -92,6 +96,7 @@ final class Backend implements Replica, Closeable {
         return revision.get();
     }
 
+    /** Reads the local replica on the calling thread, without a barrier. */
     @Override
     public <T> T read(Budget budget, Read<T> read) throws IOException {
         return host.read(snapshot -> {
@@ -163,24 +168,27 @@ final class Backend implements Replica, Closeable {
     }
 
     private CompletableFuture<RangeResponse> range(RangeRequest request, Executor threads, Budget budget) {
-        return read(!request.getSerializable(), threads, budget, keys -> RangeQuery.run(keys, request, counts));
+        return readAcrossRepair(
+                !request.getSerializable(), threads, budget, keys -> RangeQuery.run(keys, request, counts));
     }
 
-    <T> CompletableFuture<T> read(boolean linearizable, Budget budget, Read<T> read) {
-        return read(linearizable, scans, budget, read);
+    /** Reads on a thread of {@link #scans()}, once {@link #awaitReadable} allows it. */
+    <T> CompletableFuture<T> readAfterBarrier(boolean linearizable, Budget budget, Read<T> read) {
+        return readAcrossRepair(linearizable, scans, budget, read);
     }
 
     /** A read that meets corruption waits for the repair, because many etcd clients do not retry. */
-    private <T> CompletableFuture<T> read(boolean linearizable, Executor threads, Budget budget, Read<T> read) {
-        return readOnce(linearizable, threads, budget, read)
+    private <T> CompletableFuture<T> readAcrossRepair(
+            boolean linearizable, Executor threads, Budget budget, Read<T> read) {
+        return attemptRead(linearizable, threads, budget, read)
                 .exceptionallyCompose(failure -> Failures.unwrap(failure) instanceof RefusedException refused
                                 && refused.getCause() instanceof CorruptionException
                         ? retries.read(host::requireIntact)
-                                .thenCompose(repaired -> readOnce(linearizable, threads, budget, read))
+                                .thenCompose(repaired -> attemptRead(linearizable, threads, budget, read))
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private <T> CompletableFuture<T> readOnce(boolean linearizable, Executor threads, Budget budget, Read<T> read) {
+    private <T> CompletableFuture<T> attemptRead(boolean linearizable, Executor threads, Budget budget, Read<T> read) {
         Supplier<T> task = () -> {
             try {
                 return read(budget, read);
@@ -204,7 +212,7 @@ final class Backend implements Replica, Closeable {
         boolean linearizable = !hasReads
                 || RequestValidator.anyOperation(
                         request, op -> !op.getRequestRange().getSerializable());
-        return read(linearizable, call.budget(), keys -> Operations.read(keys, request));
+        return readAfterBarrier(linearizable, call.budget(), keys -> Operations.read(keys, request));
     }
 
     /** Grants a lease, and chooses a random ID if the request has none. */
@@ -221,8 +229,9 @@ final class Backend implements Replica, Closeable {
     /**
      * Runs a client's write, unless its call ends before it is proposed.
      *
-     * <p>The right to use a lease is checked when the command is applied. Format 4 skips that check, so a read
-     * performs it until the leader has upgraded the format.
+     * <p>The right to use a lease is checked when the command is applied. A key space that was created before
+     * release 0.3.0 (format 4 in {@code docs/formats/cluster.md}) skips that check, so a read performs it until the
+     * leader has upgraded the format.
      */
     <R> CompletableFuture<R> write(Command.Builder builder, Parser<R> response, Call<?> call) {
         Command command = builder.build();
@@ -236,7 +245,8 @@ final class Backend implements Replica, Closeable {
             return propose(
                     call.permissions().restrict(command.toBuilder(), true).build(), response, call.ended()::isDone);
         }
-        return read(true, gets, Budget.UNLIMITED, keys -> new Leases(keys).haveOnlyKeysUnder(leases, writable))
+        return readAcrossRepair(
+                        true, gets, Budget.UNLIMITED, keys -> new Leases(keys).haveOnlyKeysUnder(leases, writable))
                 .thenCompose(isAllowed -> {
                     Permissions.require(isAllowed);
                     return propose(command, response, call.ended()::isDone);

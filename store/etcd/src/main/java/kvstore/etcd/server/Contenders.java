@@ -149,7 +149,7 @@ final class Contenders {
                 .build();
         // The call's budget fails once the call has ended, which would make a winner leave.
         CompletableFuture<TxnResponse> read =
-                backend.read(true, Budget.UNLIMITED, keys -> Operations.read(keys, request));
+                backend.readAfterBarrier(true, Budget.UNLIMITED, keys -> Operations.read(keys, request));
         return read.thenCompose(response -> {
             if (!response.getSucceeded()) {
                 throw new EtcdException(Status.Code.UNKNOWN, "mutex: session is expired");

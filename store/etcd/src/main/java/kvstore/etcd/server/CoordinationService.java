@@ -174,7 +174,7 @@ final class CoordinationService {
             isDue = false;
             isReading = true;
             long from = hub.next(current);
-            call.when(backend.read(false, call.budget(), keys -> nextStep(keys, from)), step -> {
+            call.when(backend.readAfterBarrier(false, call.budget(), keys -> nextStep(keys, from)), step -> {
                 isReading = false;
                 send(step);
                 isDue |= hub.delivered(current, step.revision);

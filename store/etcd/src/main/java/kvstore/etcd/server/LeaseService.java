@@ -42,7 +42,7 @@ final class LeaseService {
                         call));
         methods.unary(LeaseGrpc.getLeaseLeasesMethod(), (request, call) -> {
             call.checkRead(KeySpan.ALL);
-            return backend.read(true, call.budget(), keys -> new Leases(keys).list());
+            return backend.readAfterBarrier(true, call.budget(), keys -> new Leases(keys).list());
         });
         methods.add(LeaseGrpc.getLeaseKeepAliveMethod(), Renewals::new);
     }

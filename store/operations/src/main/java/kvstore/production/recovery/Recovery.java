@@ -36,13 +36,16 @@ import kvstore.production.backup.OfflineBackup;
  * all nodes yield. Writes that were never acknowledged may therefore appear. The source directories are not modified.
  */
 public final class Recovery {
-    private static final Comparator<Copy> NEWEST = Comparator.comparing(Copy::end, SurvivingLogs.UP_TO_DATE)
-            .thenComparing(copy -> copy.damage().isEmpty());
+    private static final Comparator<Replica> NEWEST = Comparator.comparing(Replica::end, SurvivingLogs.UP_TO_DATE)
+            .thenComparing(replica -> replica.damage().isEmpty());
+
+    /** Rebuilds the groups only to examine them. */
+    private static final Optional<Sink> DRY_RUN = Optional.empty();
 
     private final List<StoppedNode> nodes;
     private final Path scratch;
     private final StoreOptions options;
-    private final List<Copy> copies = new ArrayList<>();
+    private final List<Replica> replicas = new ArrayList<>();
     private final List<CorruptStore> corruptStores = new ArrayList<>();
 
     /** By group; absent if no intact store has any of its data. */
@@ -62,7 +65,7 @@ public final class Recovery {
      * @param log the most recently written file of the group's log
      * @param damage the location at which the log became unreadable, although acknowledged writes may follow
      */
-    public record Copy(
+    public record Replica(
             StoppedNode node,
             String group,
             long revision,
@@ -76,7 +79,7 @@ public final class Recovery {
      *
      * @param omitsEntries whether a log has later entries that no intact store leads up to
      */
-    private record Selection(Copy store, List<SurvivingLogs.Run<StoppedNode>> log, boolean omitsEntries) {
+    private record Selection(Replica store, List<SurvivingLogs.Run<StoppedNode>> log, boolean omitsEntries) {
         LogPosition end() {
             return log.isEmpty() ? store.flushed() : log.getLast().end();
         }
@@ -127,15 +130,15 @@ public final class Recovery {
         for (Path directory : directories) {
             recovery.usedTls |= RestoredNodeBuilder.isProtected(directory, options.disk());
         }
-        recovery.look();
+        recovery.scanReplicas();
         return recovery;
     }
 
-    private void look() throws IOException {
+    private void scanReplicas() throws IOException {
         for (StoppedNode node : nodes) {
             for (String group : node.groups()) {
                 try {
-                    copies.add(use(path -> {
+                    replicas.add(inScratchDirectory(path -> {
                         try (StoppedNode.Data data = node.openVerified(group, path, options)) {
                             return inspect(node, group, data);
                         }
@@ -145,7 +148,7 @@ public final class Recovery {
                 }
             }
         }
-        for (String group : copies.stream().map(Copy::group).distinct().toList()) {
+        for (String group : replicas.stream().map(Replica::group).distinct().toList()) {
             select(group);
         }
         if (!selected.containsKey(nodes.get(0).firstGroup())) {
@@ -160,8 +163,8 @@ public final class Recovery {
                 damage);
     }
 
-    private static Copy inspect(StoppedNode node, String group, StoppedNode.Data data) throws IOException {
-        return new Copy(
+    private static Replica inspect(StoppedNode node, String group, StoppedNode.Data data) throws IOException {
+        return new Replica(
                 node,
                 group,
                 data.store().progress().getRevision(),
@@ -173,8 +176,9 @@ public final class Recovery {
 
     /** A store has only committed entries, so the most recent one includes all others. */
     private void select(String group) throws IOException {
-        Copy store = copiesOf(group)
-                .max(Comparator.comparingLong((Copy copy) -> copy.flushed().index())
+        Replica store = replicasOf(group)
+                .max(Comparator.comparingLong(
+                                (Replica replica) -> replica.flushed().index())
                         .thenComparing(NEWEST))
                 .orElseThrow();
         SurvivingLogs<StoppedNode> logs = new SurvivingLogs<>();
@@ -191,8 +195,8 @@ public final class Recovery {
         }
     }
 
-    private Stream<Copy> copiesOf(String group) {
-        return copies.stream().filter(copy -> copy.group().equals(group));
+    private Stream<Replica> replicasOf(String group) {
+        return replicas.stream().filter(replica -> replica.group().equals(group));
     }
 
     public List<CorruptStore> corruptStores() {
@@ -214,7 +218,7 @@ public final class Recovery {
                                 selection.end().index());
     }
 
-    private boolean isCovered(Copy replica) {
+    private boolean isCovered(Replica replica) {
         Selection selection = selected.get(replica.group());
         LogPosition end = selection == null ? LogPosition.NONE : selection.end();
         return replica.damage().isEmpty() && SurvivingLogs.UP_TO_DATE.compare(replica.end(), end) <= 0;
@@ -233,22 +237,23 @@ public final class Recovery {
                 return false;
             }
         }
-        return copies.stream().allMatch(this::isCovered)
+        return replicas.stream().allMatch(this::isCovered)
                 && selected.values().stream().noneMatch(Selection::omitsEntries);
     }
 
     /** Returns all replicas whose store is intact. */
-    public List<Copy> copies() {
-        return List.copyOf(copies);
+    public List<Replica> replicas() {
+        return List.copyOf(replicas);
     }
 
     /** Returns whether this is the most up-to-date of its group's replicas with an intact store. */
-    public boolean isNewest(Copy copy) {
-        return copy.end().index() >= 0 && copiesOf(copy.group()).max(NEWEST).equals(Optional.of(copy));
+    public boolean isNewest(Replica replica) {
+        return replica.end().index() >= 0
+                && replicasOf(replica.group()).max(NEWEST).equals(Optional.of(replica));
     }
 
     /** Returns the names of the members whose directories were not given. Data that only they have is lost. */
-    public List<String> lost() throws IOException {
+    public List<String> lostMembers() throws IOException {
         Set<String> members = new HashSet<>();
         for (StoppedNode node : nodes) {
             members.addAll(node.members());
@@ -265,7 +270,7 @@ public final class Recovery {
         List<LostQuorum> lost = new ArrayList<>();
         String first = nodes.get(0).firstGroup();
         lostQuorum(first, Optional.empty()).ifPresent(lost::add);
-        Placement placement = add(Optional.empty(), first, (store, next) -> {});
+        Placement placement = exportGroup(DRY_RUN, first, (store, next) -> {});
         for (PlacedGroup shard : Bootstrap.begun(placement)) {
             lostQuorum(shard.getGroup(), Optional.of(shard)).ifPresent(lost::add);
         }
@@ -278,9 +283,12 @@ public final class Recovery {
                 ? new VoterSet(Set.copyOf(shard.orElseThrow().getNodesList()), Set.of())
                 : latest.lastNode().votersOf(group);
         Set<String> present = new HashSet<>();
-        for (Copy copy : copies) {
-            if (copy.group().equals(group) && copy.end().index() >= 0 && isCovered(copy) && votes(copy.node(), group)) {
-                present.add(copy.node().id());
+        for (Replica replica : replicas) {
+            if (replica.group().equals(group)
+                    && replica.end().index() >= 0
+                    && isCovered(replica)
+                    && votes(replica.node(), group)) {
+                present.add(replica.node().id());
             }
         }
         for (CorruptStore replica : corruptStores) {
@@ -306,7 +314,7 @@ public final class Recovery {
 
     /** Returns the number of slots whose data is on none of these nodes. */
     public int missingSlots() throws IOException {
-        return read(Optional.empty());
+        return exportAll(DRY_RUN);
     }
 
     /** Returns the transactions across shards that {@link #restore} may apply only in part. */
@@ -315,15 +323,15 @@ public final class Recovery {
     }
 
     /** Restores the recovered data into the first node of a new cluster. */
-    public void restore(RestoredNodeBuilder next) throws IOException {
+    public void restore(RestoredNodeBuilder node) throws IOException {
         if (usedTls) {
-            next.protect();
+            node.protect();
         }
-        var _ = read(Optional.of((group, store, shard) -> {
+        var _ = exportAll(Optional.of((group, store, shard) -> {
             if (shard.isPresent()) {
-                next.add(store, shard.get());
+                node.add(store, shard.get());
             } else {
-                next.add(store, KeyRange.all());
+                node.add(store, KeyRange.all());
             }
         }));
     }
@@ -331,7 +339,7 @@ public final class Recovery {
     /** Writes the recovered data as a backup, and returns the path or URL of its manifest. */
     public String backUp(BackupTarget target) throws IOException {
         try (OfflineBackup backup = new OfflineBackup(target, scratch, options)) {
-            var _ = read(Optional.of(backup::add));
+            var _ = exportAll(Optional.of(backup::add));
             return backup.finish(nodes.get(0).cluster(), nodes.get(0).firstGroup(), usedTls);
         }
     }
@@ -342,61 +350,61 @@ public final class Recovery {
         void add(String group, GroupStore store, Optional<PlacedGroup> shard) throws IOException;
     }
 
-    /** Reads all groups, adding them to {@code next} if present, and returns the number of slots without a replica. */
-    private int read(Optional<Sink> next) throws IOException {
+    /** Rebuilds all groups, passes them to the sink, and returns the number of slots without a replica. */
+    private int exportAll(Optional<Sink> sink) throws IOException {
         Set<String> found = new HashSet<>(selected.keySet());
         // A newly created shard may have no replica yet. Its data is then still in the first group.
-        DivisionListener begins = (store, placement) -> {
+        DivisionListener onNewShards = (store, placement) -> {
             for (PlacedGroup group : placement.getGroupsList()) {
                 if (Bootstrap.of(group) == placement.getVersion()
                         && !store.progress().getRestoring()
                         && found.add(group.getGroup())
-                        && !addDivided(next, group)) {
-                    add(
-                            next, store,
-                            group); // last resort: if this entry was applied before, compaction may have dropped keys
+                        && !exportShardFromCheckpoint(sink, group)) {
+                    // Last resort: if this entry was applied before, compaction may have dropped keys.
+                    exportShardFrom(sink, store, group);
                 }
             }
         };
-        Placement placement = add(next, nodes.get(0).firstGroup(), begins);
+        Placement placement = exportGroup(sink, nodes.get(0).firstGroup(), onNewShards);
         int missing = 0;
         for (PlacedGroup group : Bootstrap.begun(placement)) {
             if (selected.containsKey(group.getGroup())) {
-                add(next, group.getGroup(), (store, none) -> {});
-            } else if (!found.contains(group.getGroup()) && !addDivided(next, group)) {
+                exportGroup(sink, group.getGroup(), (store, none) -> {});
+            } else if (!found.contains(group.getGroup()) && !exportShardFromCheckpoint(sink, group)) {
                 missing += group.getSlots();
             }
         }
         return missing;
     }
 
-    private static void add(Optional<Sink> next, GroupStore store, PlacedGroup group) throws IOException {
-        if (next.isPresent()) {
-            next.get().add(group.getGroup(), store, Optional.of(group));
+    /** Exports one shard's part of a store that still has the keys of all shards. */
+    private static void exportShardFrom(Optional<Sink> sink, GroupStore store, PlacedGroup group) throws IOException {
+        if (sink.isPresent()) {
+            sink.get().add(group.getGroup(), store, Optional.of(group));
         }
     }
 
-    /** Adds a recovered group, and returns the placement stored in it. */
-    private Placement add(Optional<Sink> next, String group, DivisionListener listener) throws IOException {
+    /** Exports a recovered group, and returns the placement stored in it. */
+    private Placement exportGroup(Optional<Sink> sink, String group, DivisionListener listener) throws IOException {
         return recover(group, listener, store -> {
             restore.finish(store);
-            if (next.isPresent()) {
+            if (sink.isPresent()) {
                 transactions.complete(group, store);
-                next.get().add(group, store, Optional.empty());
+                sink.get().add(group, store, Optional.empty());
             }
         });
     }
 
     /** An action on the temporary store of a recovered group. */
     @FunctionalInterface
-    private interface Action {
+    private interface StoreAction {
         void on(GroupStore store) throws IOException;
     }
 
     /** Builds a group from its {@link Selection}, runs an action on it, and returns its placement. */
-    private Placement recover(String group, DivisionListener listener, Action action) throws IOException {
+    private Placement recover(String group, DivisionListener listener, StoreAction action) throws IOException {
         Selection selection = Objects.requireNonNull(selected.get(group), group);
-        return use(path -> {
+        return inScratchDirectory(path -> {
             try (GroupStore store = selection.store().node().openFlushed(group, path, options)) {
                 for (SurvivingLogs.Run<StoppedNode> run : selection.log()) {
                     run.node().replay(group, run.first(), run.last(), store, listener);
@@ -407,10 +415,11 @@ public final class Recovery {
         });
     }
 
-    private boolean addDivided(Optional<Sink> next, PlacedGroup group) throws IOException {
+    /** Exports a shard from the checkpoint from which it starts. Returns false if no node has one. */
+    private boolean exportShardFromCheckpoint(Optional<Sink> sink, PlacedGroup group) throws IOException {
         List<CorruptionException> damage = new ArrayList<>();
         for (StoppedNode node : nodes) {
-            boolean added = use(path -> {
+            boolean exported = inScratchDirectory(path -> {
                 Optional<GroupStore> divided = Optional.empty();
                 try {
                     divided = node.openDivided(Bootstrap.of(group), path, options);
@@ -424,11 +433,11 @@ public final class Recovery {
                     if (store.progress().getRestoring()) {
                         return false; // the shard began empty, and got its keys from a restore
                     }
-                    add(next, store, group);
+                    exportShardFrom(sink, store, group);
                     return true;
                 }
             });
-            if (added) {
+            if (exported) {
                 return true;
             }
         }
@@ -440,14 +449,14 @@ public final class Recovery {
 
     /** An action that needs a temporary directory. */
     @FunctionalInterface
-    private interface Use<T> {
+    private interface DirectoryAction<T> {
         T in(Path directory) throws IOException;
     }
 
-    private <T> T use(Use<T> use) throws IOException {
+    private <T> T inScratchDirectory(DirectoryAction<T> action) throws IOException {
         Path directory = scratch.resolve("recovery-" + UUID.randomUUID());
         try {
-            return use.in(directory);
+            return action.in(directory);
         } finally {
             Directories.remove(options.disk(), directory);
         }

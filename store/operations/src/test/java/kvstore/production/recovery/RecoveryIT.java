@@ -95,15 +95,15 @@ class RecoveryIT {
     void everythingInTheLogOfTheNewestCopyIsThere() throws Exception {
         Recovery recovery = recovery(older, newer);
 
-        assertThat(recovery.copies()).extracting(recovery::isNewest).containsExactly(false, true);
-        assertThat(recovery.copies().get(1).revision()).isEqualTo(KEYS);
-        assertThat(recovery.lost())
+        assertThat(recovery.replicas()).extracting(recovery::isNewest).containsExactly(false, true);
+        assertThat(recovery.replicas().get(1).revision()).isEqualTo(KEYS);
+        assertThat(recovery.lostMembers())
                 .isNotEmpty()
-                .doesNotContainAnyElementsOf(recovery.copies().stream()
+                .doesNotContainAnyElementsOf(recovery.replicas().stream()
                         .map(copy -> copy.node().name())
                         .toList());
         assertThat(recovery.missingSlots()).isZero();
-        assertThat(recovery.copies()).extracting(Recovery.Copy::damage).containsOnly(Optional.empty());
+        assertThat(recovery.replicas()).extracting(Recovery.Replica::damage).containsOnly(Optional.empty());
 
         Path data = directory.resolve("new");
         try (RestoredNodeBuilder next =
@@ -126,12 +126,12 @@ class RecoveryIT {
     void damageInTheLogIsNotTakenForItsEnd() throws Exception {
         Path damaged = directory.resolve("damaged");
         copy(newer, damaged);
-        Path log = recovery(damaged).copies().get(0).log().orElseThrow();
+        Path log = recovery(damaged).replicas().get(0).log().orElseThrow();
         byte[] bytes = Files.readAllBytes(log);
         bytes[new String(bytes, ISO_8859_1).indexOf("v" + (KEYS - 1))] ^= 1;
         Files.write(log, bytes);
 
-        Recovery.Copy found = recovery(damaged).copies().get(0);
+        Recovery.Replica found = recovery(damaged).replicas().get(0);
 
         assertThat(found.revision()).isLessThan(KEYS);
         assertThat(found.damage()).contains(log);
@@ -145,7 +145,7 @@ class RecoveryIT {
         assertThat(recovery(older, newer).lostQuorums()).isEmpty();
         assertThat(recovery(newer).lostQuorums())
                 .containsExactly(new Recovery.LostQuorum(
-                        Optional.empty(), 3, recovery(newer).lost()));
+                        Optional.empty(), 3, recovery(newer).lostMembers()));
     }
 
     @Test
@@ -157,14 +157,14 @@ class RecoveryIT {
 
         Recovery recovery = recovery(receiver);
 
-        assertThat(recovery.copies()).extracting(recovery::isNewest).containsExactly(true, false);
+        assertThat(recovery.replicas()).extracting(recovery::isNewest).containsExactly(true, false);
     }
 
     @Test
     void aLookChangesNothing() throws Exception {
         Map<String, String> before = contentsOf(newer);
 
-        assertThat(recovery(newer).copies()).hasSize(1);
+        assertThat(recovery(newer).replicas()).hasSize(1);
 
         assertThat(contentsOf(newer)).isEqualTo(before);
         assertThat(directory).isEmptyDirectory();

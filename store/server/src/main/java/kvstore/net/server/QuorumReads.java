@@ -31,28 +31,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * A service decorator that returns a read's result only after enough standbys have confirmed that this server is still
  * their leader. Without this check, a partitioned leader would keep serving stale data.
+ *
+ * <p>A value occupies memory while it waits for the confirmation. If it does not fit, it is dropped, and read again once
+ * it does.
  */
 public final class QuorumReads implements StoreService {
     private static final int TIMEOUT_SECONDS = 5;
-    private static final String ALONE =
+    private static final String NO_QUORUM =
             "too few standbys answer, so this server may have been replaced; ask again later, or ask the new leader";
 
     private final StoreService service;
-    private final Supplier<CompletableFuture<@Nullable Void>> confirmLead;
+    private final Supplier<CompletableFuture<@Nullable Void>> confirmLeadership;
 
     /** For unconfirmed values. The budget is separate, because a caller may hold work memory while it waits for them. */
-    private final Leases unconfirmed;
+    private final Leases waitingValues;
 
-    /** @param confirmLead completes once enough standbys have confirmed this server's leadership */
-    public QuorumReads(StoreService service, Supplier<CompletableFuture<@Nullable Void>> confirmLead) {
-        this(service, confirmLead, new Leases(new MemoryBudget(MemoryPlan.OF_PROCESS.quorumReadBytes())));
+    /** @param confirmLeadership completes once enough standbys have confirmed this server's leadership */
+    public QuorumReads(StoreService service, Supplier<CompletableFuture<@Nullable Void>> confirmLeadership) {
+        this(service, confirmLeadership, new Leases(new MemoryBudget(MemoryPlan.OF_PROCESS.quorumReadBytes())));
     }
 
     public QuorumReads(
-            StoreService service, Supplier<CompletableFuture<@Nullable Void>> confirmLead, Leases unconfirmed) {
-        this.unconfirmed = unconfirmed;
+            StoreService service, Supplier<CompletableFuture<@Nullable Void>> confirmLeadership, Leases waitingValues) {
+        this.waitingValues = waitingValues;
         this.service = service;
-        this.confirmLead = confirmLead;
+        this.confirmLeadership = confirmLeadership;
     }
 
     @Override
@@ -62,7 +65,7 @@ public final class QuorumReads implements StoreService {
 
     @Override
     public StoreService asShard() {
-        return new QuorumReads(service.asShard(), confirmLead, unconfirmed);
+        return new QuorumReads(service.asShard(), confirmLeadership, waitingValues);
     }
 
     @Override
@@ -88,17 +91,21 @@ public final class QuorumReads implements StoreService {
         service.ask(requests, reply -> {
             // A failed condition is a read too: it writes nothing that the standbys would confirm.
             if (reads.contains(reply.getId()) || reply.getWritten().getRefusedCondition() > 0) {
-                Lease lease = unconfirmed.forWork();
-                DroppedReply dropped = lease.tryHold(reply.getSerializedSize()) ? null : drop(reply, requests);
-                if (dropped == null) {
-                    answerOnceConfirmed(reply, lease, answer);
-                } else {
-                    readAgain(dropped, lease, answer);
-                }
+                holdUntilConfirmed(reply, requests, answer);
             } else {
                 answer.accept(reply);
             }
         });
+    }
+
+    private void holdUntilConfirmed(Reply reply, List<Request> requests, Consumer<Reply> answer) {
+        Lease lease = waitingValues.forWork();
+        DroppedReply dropped = lease.tryHold(reply.getSerializedSize()) ? null : drop(reply, requests);
+        if (dropped == null) {
+            answerOnceConfirmed(reply, lease, answer);
+        } else {
+            readAgainWhenItFits(dropped, lease, answer);
+        }
     }
 
     private static @Nullable DroppedReply drop(Reply reply, List<Request> requests) {
@@ -118,7 +125,7 @@ public final class QuorumReads implements StoreService {
     }
 
     /** Queues only while the standbys answer. Otherwise each read would wait for the timeouts of those before it. */
-    private void readAgain(DroppedReply dropped, Lease lease, Consumer<Reply> answer) {
+    private void readAgainWhenItFits(DroppedReply dropped, Lease lease, Consumer<Reply> answer) {
         Runnable read = () -> service.ask(
                 List.of(dropped.get()), reply -> answerOnceConfirmed(dropped.restore(reply), lease, answer));
         Callbacks.whenDone(confirmed(), (nothing, failure) -> {
@@ -137,13 +144,13 @@ public final class QuorumReads implements StoreService {
     }
 
     private CompletableFuture<@Nullable Void> confirmed() {
-        return confirmLead.get().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return confirmLeadership.get().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static Reply refused(long id) {
         return Reply.newBuilder()
                 .setId(id)
-                .setFailure(Failure.newBuilder().setReason(Reason.UNAVAILABLE).setMessage(ALONE))
+                .setFailure(Failure.newBuilder().setReason(Reason.UNAVAILABLE).setMessage(NO_QUORUM))
                 .build();
     }
 
@@ -157,7 +164,7 @@ public final class QuorumReads implements StoreService {
                     if (failure == null) {
                         return snapshot;
                     }
-                    RefusedException refused = new RefusedException(Reason.UNAVAILABLE, ALONE);
+                    RefusedException refused = new RefusedException(Reason.UNAVAILABLE, NO_QUORUM);
                     try (snapshot) {
                         throw new CompletionException(refused);
                     } catch (IOException e) {

@@ -101,8 +101,8 @@ final class ClusterRecoverCommand extends Subcommand {
 
     private int recover(Recovery recovery, boolean begins, @Nullable BackupTarget target, StoreOptions options)
             throws IOException {
-        for (List<Recovery.Copy> ofNode : recovery.copies().stream()
-                .collect(Collectors.groupingBy(Recovery.Copy::node, LinkedHashMap::new, Collectors.toList()))
+        for (List<Recovery.Replica> ofNode : recovery.replicas().stream()
+                .collect(Collectors.groupingBy(Recovery.Replica::node, LinkedHashMap::new, Collectors.toList()))
                 .values()) {
             context.out().println(describe(ofNode, recovery) + "; its log was last written at " + lastWritten(ofNode));
         }
@@ -141,10 +141,10 @@ final class ClusterRecoverCommand extends Subcommand {
         return ExitStatus.DONE;
     }
 
-    private static String describe(List<Recovery.Copy> ofNode, Recovery recovery) {
-        Recovery.Copy first = ofNode.get(0);
+    private static String describe(List<Recovery.Replica> ofNode, Recovery recovery) {
+        Recovery.Replica first = ofNode.get(0);
         if (ofNode.size() == 1) {
-            boolean isBehind = recovery.copies().stream()
+            boolean isBehind = recovery.replicas().stream()
                     .anyMatch(other -> other.group().equals(first.group()) && other.revision() > first.revision());
             return first.node().name() + " has everything up to revision "
                     + String.format(Locale.ROOT, "%,d", first.revision())
@@ -169,11 +169,11 @@ final class ClusterRecoverCommand extends Subcommand {
         return "a transaction across shards is unresolved and may be half applied; " + missing;
     }
 
-    private static String lastWritten(List<Recovery.Copy> ofNode) throws IOException {
+    private static String lastWritten(List<Recovery.Replica> ofNode) throws IOException {
         Instant last = Instant.EPOCH;
-        for (Recovery.Copy copy : ofNode) {
-            if (copy.log().isPresent()) {
-                Instant written = Files.getLastModifiedTime(copy.log().get()).toInstant();
+        for (Recovery.Replica replica : ofNode) {
+            if (replica.log().isPresent()) {
+                Instant written = Files.getLastModifiedTime(replica.log().get()).toInstant();
                 last = written.isAfter(last) ? written : last;
             }
         }
@@ -217,13 +217,13 @@ final class ClusterRecoverCommand extends Subcommand {
                             "about " + Math.max(1, missing * PERCENT / Slots.COUNT)
                                     + " % of all keys are on none of these nodes; add the directories of others that have them");
         }
-        for (Recovery.Copy copy : recovery.copies()) {
-            if (copy.damage().isPresent()) {
-                boolean mayLose = !recovery.hasIntactQuorum(copy.group());
+        for (Recovery.Replica replica : recovery.replicas()) {
+            if (replica.damage().isPresent()) {
+                boolean mayLose = !recovery.hasIntactQuorum(replica.group());
                 reportDamage(
-                        "the log of " + copy.node().name(),
+                        "the log of " + replica.node().name(),
                         mayLose,
-                        copy.damage().get());
+                        replica.damage().get());
             }
         }
         for (Recovery.CorruptStore store : recovery.corruptStores()) {
