@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import kvstore.ports.FreePorts;
@@ -28,6 +29,7 @@ import kvstore.simple.operations.PasswordFile;
 import kvstore.simple.server.Client;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Reply;
+import kvstore.simple.store.SingleGroupMain;
 import kvstore.simple.store.StoreMain;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +64,7 @@ class WholeStoreIT {
     @GateTest
     void week10SurvivesAKilledLeaderAndIsRestoredFromItsBackup() throws Exception {
         Process store = start(StoreMain.class);
-        try (Client client = logIn();
+        try (Client client = logIn(port);
                 Client stranger = new Client(port);
                 Client bypass = new Client(port + 1)) {
             assertThat(stranger.handle(Command.of("GET", 0))).isEqualTo(Login.NO_AUTH);
@@ -80,7 +82,7 @@ class WholeStoreIT {
         Files.move(data, data.resolveSibling("lost"));
         start(StoreMain.class);
 
-        try (Client client = logIn()) {
+        try (Client client = logIn(port)) {
             await(client, Command.of("DBSIZE"), new Reply.Int(0));
             await(client, Command.of("RESTORE", "first"), new Reply.Int(KEYS));
             List<Reply> owners = new ArrayList<>();
@@ -102,6 +104,40 @@ class WholeStoreIT {
 
             assertHasAllKeys(client);
         }
+    }
+
+    @Test
+    @LongTest
+    void restoreOfOneGroupKeepsAWriteThroughAnotherNode() throws Exception {
+        Process store = ChildProcess.start(command(SingleGroupMain.class), log);
+        started.add(store);
+        Eventually.isTrue(() -> matches("listens on port").size() == Groups.NODES || !store.isAlive());
+        int keys = 500;
+        String last = "key" + (2 * keys - 1);
+        try (Client restorer = logIn(port);
+                Client other = logIn(port + 1)) {
+            for (int key = keys; key < 2 * keys; key++) { // of equal length, so they are restored in this order
+                await(restorer, Command.of("SET", "key" + key, "old"), Reply.ok());
+            }
+            await(restorer, Command.of("BACKUP", "first"), new Reply.Int(keys));
+            for (int key = keys; key < 2 * keys; key++) {
+                Command delete = Command.of("DEL", "key" + key);
+                Eventually.isTrue(() -> restorer.handle(delete) instanceof Reply.Int);
+            }
+            FutureTask<Reply> restore = new FutureTask<>(() -> restorer.handle(Command.of("RESTORE", "first")));
+            Thread.ofVirtual().start(restore);
+            Eventually.isTrue(() -> restore.isDone()
+                    || other.handle(Command.of("GET", "key" + keys)).equals(bulk("old")));
+
+            await(other, Command.of("SET", last, "new"), Reply.ok());
+
+            restore.get();
+            await(other, Command.of("GET", last), bulk("new"));
+        }
+    }
+
+    private static Reply bulk(String value) {
+        return new Reply.Bulk(value.getBytes(UTF_8));
     }
 
     @Test
@@ -185,7 +221,7 @@ class WholeStoreIT {
         return Pattern.compile(pattern).matcher(Files.readString(log)).results().toList();
     }
 
-    private Client logIn() throws IOException {
+    private static Client logIn(int port) throws IOException {
         Client client = new Client(port, Duration.ofMinutes(2));
         assertThat(client.handle(Command.of("AUTH", PASSWORD))).isEqualTo(Reply.ok());
         return client;

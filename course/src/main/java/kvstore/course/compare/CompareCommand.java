@@ -210,8 +210,9 @@ public final class CompareCommand extends Subcommand {
                 .storeOptions(hasWeek3)
                 .withDurability(context.flags().durabilityOr("os"))
                 .withMemtableBytes(context.flags().tuning.memtableBytesOr(String.valueOf(load.defaultMemtableBytes())));
-        Lineup lineup =
+        StudentCode.Compilations<Lineup> choice = () ->
                 steps ? Contenders.steps(names(), options, code) : new Lineup(contenders(options, code), List.of());
+        Lineup lineup = code == null ? choice.run() : code.together(choice);
         requireSettingsOf(lineup.contenders());
         if (lineup.contenders().stream()
                         .map(contender -> contender.options().durability())

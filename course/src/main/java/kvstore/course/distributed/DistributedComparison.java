@@ -3,7 +3,6 @@ package kvstore.course.distributed;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +93,7 @@ public final class DistributedComparison {
         List<WeekResult> results = new CopyOnWriteArrayList<>();
         try (ScratchDirectory scratch = ScratchDirectory.in(parent.toAbsolutePath(), "compare")) {
             scratch.removeLeftOvers("a comparison", note -> context.note("kv: " + note));
-            Map<Week, Program> programs = compile(scratch.path());
+            Map<Week, Program> programs = compile();
             try (Closeable _ = AtExit.closing(() -> print(List.copyOf(results), tables, json)); // also after Ctrl-C
                     ProgressDisplay progress =
                             ProgressDisplay.ofSteps(context, "compare", (long) weeks.size() * Experiment.STEPS)) {
@@ -123,23 +122,29 @@ public final class DistributedComparison {
     }
 
     /** Compiles all copies first, so that a compile error costs no wait. Our code replaces a week that was skipped. */
-    private Map<Week, Program> compile(Path scratch) throws IOException {
-        StudentCode code = context.flags().mine ? new StudentCode(context.environment()) : null;
-        List<Week> skipped = new ArrayList<>();
+    private Map<Week, Program> compile() throws IOException {
         Map<Week, Program> programs = new LinkedHashMap<>();
-        for (Week week : weeks) {
-            Path copy = code != null && code.hasCopy(week) ? code.directory(week) : null;
-            if (code != null && copy == null) {
-                skipped.add(week);
+        weeks.forEach(week -> programs.put(week, Program.reference()));
+        if (!context.flags().mine) {
+            return programs;
+        }
+        StudentCode code = new StudentCode(context.environment());
+        return code.together(() -> {
+            for (Week week : weeks) {
+                if (code.hasCopy(week)) {
+                    programs.put(week, Program.of(week, code));
+                }
             }
-            programs.put(week, Program.of(week, scratch, copy, context.environment()));
-        }
-        if (skipped.equals(weeks)) {
-            throw new IllegalArgumentException("--mine needs a working copy of one of these weeks; begin with"
-                    + " 'kv learn start " + weeks.getLast() + "', or leave out --mine");
-        }
-        skipped.forEach(week -> context.note("You have no copy of " + week + ", so our code is used."));
-        return programs;
+            List<Week> skipped = weeks.stream()
+                    .filter(week -> Program.reference().equals(programs.get(week)))
+                    .toList();
+            if (skipped.equals(weeks)) {
+                throw new IllegalArgumentException("--mine needs a working copy of one of these weeks; begin with"
+                        + " 'kv learn start " + weeks.getLast() + "', or leave out --mine");
+            }
+            skipped.forEach(code::skip);
+            return programs;
+        });
     }
 
     /** A failure ends only this week's experiment. Its remaining cells stay empty. */

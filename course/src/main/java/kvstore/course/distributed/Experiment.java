@@ -82,7 +82,7 @@ final class Experiment {
         long most = 0;
         for (List<String> shard : servers.shards()) {
             try (Session session = servers.session(shard)) {
-                long keys = session.call(Command.of("DBSIZE"), Reply.Int.class, OUTAGE_TIMEOUT)
+                long keys = session.call(servers.direct(shard, Command.of("DBSIZE")), Reply.Int.class, OUTAGE_TIMEOUT)
                         .value();
                 largest = keys > most ? shard : largest;
                 most = Math.max(most, keys);

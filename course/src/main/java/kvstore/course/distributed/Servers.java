@@ -70,8 +70,8 @@ final class Servers implements Closeable {
             case WEEK4 -> List.of(List.of("server"));
             case WEEK5 -> List.of(List.of("s1"), List.of("s2"));
             case WEEK6 -> List.of(List.of("a", "b"));
-            case WEEK7, WEEK8, WEEK10 -> List.of(List.of("n1", "n2", "n3"));
-            case WEEK9 -> List.of(List.of("g1n1", "g1n2", "g1n3"), List.of("g2n1", "g2n2", "g2n3"));
+            case WEEK7, WEEK8 -> List.of(List.of("n1", "n2", "n3"));
+            case WEEK9, WEEK10 -> List.of(List.of("g1n1", "g1n2", "g1n3"), List.of("g2n1", "g2n2", "g2n3"));
             default -> throw new IllegalArgumentException("not a distributed store: week=" + week);
         };
     }
@@ -115,7 +115,7 @@ final class Servers implements Closeable {
     /** Starts all processes on free ports, and puts all shards into service. */
     void start(List<String> javaOptions) throws IOException, InterruptedException {
         start(names(), program.with(javaOptions));
-        if (week == Week.WEEK9) {
+        if (week == Week.WEEK9 || week == Week.WEEK10) {
             try (Session router = session(List.of(ROUTER))) {
                 router.call(Command.of("JOIN", 2), Reply.Status.class);
             }
@@ -129,11 +129,9 @@ final class Servers implements Closeable {
         if (deployment == null) {
             deployment = Deployment.open(week, directory, freePort());
             Files.createDirectory(temporary());
-        }
-        if (week == Week.WEEK10) {
-            // One iteration suffices for a random password, and keeps logins out of the times.
-            for (String name : names) {
-                new PasswordFile(RealDisk.instance(), diskOf(name)).write(PasswordHash.of(password, 1));
+            if (week == Week.WEEK10) {
+                // One iteration suffices for a random password, and keeps logins out of the times.
+                new PasswordFile(RealDisk.instance(), diskOf(ROUTER)).write(PasswordHash.of(password, 1));
             }
         }
         deployment().start(names, code, environment);
@@ -143,6 +141,11 @@ final class Servers implements Closeable {
     /** Returns a client that tries these processes in turn. */
     Session session(List<String> names) {
         return new Session(names.stream().map(deployment()::portOf).toList(), password);
+    }
+
+    /** Returns a command as a shard's replicas accept it without their router. */
+    Command direct(List<String> shard, Command command) throws IOException {
+        return deployment().admittedBy(shard.getFirst(), command);
     }
 
     /** Returns the process that a client should use: the router, or else the leader. */

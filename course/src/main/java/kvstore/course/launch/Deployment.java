@@ -6,42 +6,40 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import kvstore.admin.cluster.NodePorts;
 import kvstore.admin.cluster.NodeProcesses;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
-import kvstore.cli.terminal.Output;
 import kvstore.course.learn.Week;
-import kvstore.course.raft.node.NodeTable;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.directory.CheckedText;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
-import kvstore.simple.cluster.Groups;
-import kvstore.simple.cluster.RemoteGroups;
-import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.raft.Role;
+import kvstore.simple.cluster.Shard;
+import kvstore.simple.launch.NodeStatus;
 import kvstore.simple.raft.ClusterFile;
-import kvstore.simple.raft.NodeFiles;
+import kvstore.simple.server.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The processes of one week, with their files in one directory. The file {@code RUN} records the week and
- * the first port; weeks 7 and 8 have the files of a {@link RaftCluster} instead. Week 9 has a cluster in a
+ * the first port; weeks 7 and 8 have the files of a {@link RaftCluster} instead. Weeks 9 and 10 have a cluster in a
  * subdirectory for each group.
  */
 public final class Deployment {
     private static final String RUN = "RUN";
     private static final Pattern RUN_LINES =
-            Pattern.compile("processes format 1\n(week[4569]|week1[02]) from port ([0-9]{1,5})\n");
+            Pattern.compile("processes format ([12])\n(week[4569]|week1[02]) from port ([0-9]{1,5})\n");
     private static final int MAX_RUN_BYTES = 128;
 
     private static final int MIN_PORT = 1024;
@@ -52,36 +50,20 @@ public final class Deployment {
     private final Path directory;
     private final List<LocalProcess> processes;
 
-    /** The Raft groups, by the prefix of their processes' names. A single cluster has the empty prefix. */
-    private final Map<String, RaftCluster> groups;
-
     /** The processes of a failed start, whose crashes have been reported already. */
     private final List<LocalProcess> failed = new ArrayList<>();
 
-    private Deployment(Path directory, List<LocalProcess> processes, Map<String, RaftCluster> groups) {
+    private Deployment(Path directory, List<LocalProcess> processes) {
         this.directory = directory;
         this.processes = processes;
-        this.groups = groups;
     }
 
-    /** Returns the nodes of a cluster. */
-    public static Deployment of(RaftCluster cluster) throws IOException {
-        return new Deployment(cluster.directory(), Layout.of(cluster), Map.of("", cluster));
+    /** Returns the nodes of {@code kv raft start}. */
+    public static Deployment of(RaftCluster cluster) {
+        return new Deployment(cluster.directory(), Layout.of(cluster));
     }
 
-    private static Deployment of(Week week, Path directory, int port) throws IOException {
-        if (week != Week.WEEK9) {
-            return new Deployment(directory, new Layout(directory).of(week, port), Map.of());
-        }
-        Map<String, RaftCluster> groups = new TreeMap<>();
-        for (int group = 1; group <= Groups.COUNT; group++) {
-            Path files = directory.resolve(Layout.groupName(group));
-            groups.put(Layout.groupName(group), RaftCluster.in(files).orElseThrow(() -> DataDirectory.missing(files)));
-        }
-        return new Deployment(directory, new Layout(directory).of(port, groups), groups);
-    }
-
-    /** Rejects a group of week 9, because a node with another state machine would discard the commands in its log. */
+    /** Rejects a group of week 9 or 10, because a node with another state machine would discard the commands in its log. */
     public static void requireIndependent(Path cluster) {
         if (Files.isRegularFile(cluster.resolve("..").resolve(RUN))) {
             throw new IllegalArgumentException(
@@ -98,19 +80,31 @@ public final class Deployment {
             }
             requireIndependent(directory);
             cluster.get().requireSimpleEngine();
-            return Optional.of(of(cluster.get()));
+            int port = ClusterFile.read(directory).redisPort("n1");
+            return Optional.of(new Deployment(directory, new Layout(directory).of(week, port)));
         }
         Path file = directory.resolve(RUN);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         Matcher lines = CheckedText.parts(
-                file, CheckedText.read(RealDisk.instance(), file, MAX_RUN_BYTES), RUN_LINES, "processes of format 1");
-        if (Week.named(lines.group(1)) != week) {
+                file,
+                CheckedText.read(RealDisk.instance(), file, MAX_RUN_BYTES),
+                RUN_LINES,
+                "processes of format 1 or 2");
+        if (Week.named(lines.group(2)) != week) {
             throw new IllegalArgumentException(
-                    directory + " has the processes of " + lines.group(1) + "; choose another directory with --data");
+                    directory + " has the processes of " + lines.group(2) + "; choose another directory with --data");
         }
-        return Optional.of(of(week, directory, Integer.parseInt(lines.group(2))));
+        Layout layout = new Layout(directory);
+        int port = Integer.parseInt(lines.group(3));
+        boolean isCurrent = Integer.parseInt(lines.group(1)) >= formatOf(week);
+        return Optional.of(new Deployment(directory, isCurrent ? layout.of(week, port) : layout.services(port)));
+    }
+
+    /** In format 1, week 10 has a single server instead of the final program. */
+    private static int formatOf(Week week) {
+        return week == Week.WEEK10 ? 2 : 1;
     }
 
     /**
@@ -135,51 +129,21 @@ public final class Deployment {
             throw new IllegalArgumentException(
                     "--port is a number from " + MIN_PORT + " to " + MAX_PORT + ", not " + port);
         }
-        if (week.hasNodes()) {
-            return of(createCluster(directory, port));
-        }
         ClusterFile.requireEmpty(directory);
-        if (week == Week.WEEK9) {
-            createGroups(directory, port);
-        } else {
-            requireFreePorts(new Layout(directory).of(week, port), "--port");
+        Layout layout = new Layout(directory);
+        NodePorts.require(layout.portsOf(week, port), "--port");
+        Deployment deployment = new Deployment(directory, layout.of(week, port));
+        if (!week.hasNodes()) {
+            Files.createDirectories(directory);
+            String lines = "processes format " + formatOf(week) + "\n" + week + " from port " + port + "\n";
+            publish(directory, RUN, new String(CheckedText.encode(lines), UTF_8));
         }
-        if (week == Week.WEEK10) {
-            int basePort = port + 1 - ClusterFile.REDIS_PORT_DISTANCE;
-            ClusterFile.create(
-                    directory.resolve(ServiceMain.CLUSTER), Groups.NODES, basePort, new SimpleLeveledEngine());
-        }
-        Files.createDirectories(directory);
-        publish(
-                directory,
-                RUN,
-                new String(CheckedText.encode("processes format 1\n" + week + " from port " + port + "\n"), UTF_8));
-        return of(week, directory, port);
-    }
-
-    private static RaftCluster createCluster(Path directory, int redisPort) throws IOException {
-        return RaftCluster.create(
-                directory, Groups.NODES, redisPort - ClusterFile.REDIS_PORT_DISTANCE, NodeFiles.SIMPLE_ENGINE);
-    }
-
-    /** Checks all ports first, so that a port in use leaves no files. */
-    private static void createGroups(Path directory, int routerPort) throws IOException {
-        int nodes = Groups.COUNT * Groups.NODES;
-        NodePorts.require(IntStream.rangeClosed(routerPort, routerPort + nodes), "--port");
-        NodePorts.requireFor(nodes, RemoteGroups.port(routerPort, 1, 1) - ClusterFile.REDIS_PORT_DISTANCE);
-        for (int group = 1; group <= Groups.COUNT; group++) {
-            createCluster(directory.resolve(Layout.groupName(group)), RemoteGroups.port(routerPort, group, 1));
-        }
+        return deployment;
     }
 
     static void publish(Path directory, String name, String text) throws IOException {
         byte[] bytes = text.getBytes(UTF_8);
         DataDirectory.publish(directory, RealDisk.instance(), name, file -> file.append(bytes, 0, bytes.length));
-    }
-
-    private static void requireFreePorts(List<LocalProcess> processes, String options) throws IOException {
-        NodePorts.require(
-                processes.stream().flatMap(process -> process.ports().stream()).mapToInt(port -> port), options);
     }
 
     /**
@@ -196,8 +160,8 @@ public final class Deployment {
             throw new IllegalArgumentException(
                     "the processes in " + directory + " are running other code; stop them first");
         }
-        if (groups.size() > 1
-                && program.replacesReferenceIn(directory)
+        if (groups().size() > 1
+                && program.replacesReferenceIn(directory, Shard.class)
                 && processes.stream().anyMatch(LocalProcess::hasRun)) {
             throw new IllegalArgumentException(
                     "the logs in " + directory
@@ -205,7 +169,9 @@ public final class Deployment {
         }
         List<LocalProcess> stopped =
                 selected.stream().filter(process -> !running.contains(process)).toList();
-        requireFreePorts(stopped, "--port and a new --data");
+        NodePorts.require(
+                stopped.stream().flatMap(process -> process.ports().stream()).mapToInt(port -> port),
+                "--port and a new --data");
         for (LocalProcess process : stopped) {
             process.checkPassword();
         }
@@ -213,14 +179,13 @@ public final class Deployment {
         program.recordIn(directory);
         launch(stopped, program.launcher(environment), environment);
         List<String> leaders = new ArrayList<>();
-        for (Map.Entry<String, RaftCluster> group : groups.entrySet()) {
-            group.getValue().leader().ifPresent(leader -> leaders.add(group.getKey() + leader.name()));
+        for (String group : groups().keySet()) {
+            leaderOf(group).ifPresent(leaders::add);
         }
         return selected.stream()
-                .map(process ->
-                        process.name() + "  127.0.0.1:" + process.ports().get(0) + "  "
-                                + (running.contains(process) ? "already running" : "started, log in " + process.log())
-                                + (leaders.contains(process.name()) ? "  (leader)" : ""))
+                .map(process -> process.name() + "  " + process.address() + "  "
+                        + (running.contains(process) ? "already running" : "started, log in " + process.log())
+                        + (leaders.contains(process.name()) ? "  (leader)" : ""))
                 .toList();
     }
 
@@ -269,16 +234,44 @@ public final class Deployment {
         }
     }
 
-    private boolean awaitsLeader() throws IOException, InterruptedException {
-        for (RaftCluster group : groups.values()) {
-            List<RaftCluster.Node> nodes = group.nodes();
-            boolean hasQuorum =
-                    2 * nodes.stream().filter(node -> node.pid().isPresent()).count() > nodes.size();
-            if (hasQuorum && nodes.stream().noneMatch(node -> node.leads() && node.committed() > 0)) {
+    private boolean awaitsLeader() throws IOException {
+        List<LocalProcess> running = running();
+        for (List<LocalProcess> nodes : groups().values()) {
+            boolean hasQuorum = 2 * nodes.stream().filter(running::contains).count() > nodes.size();
+            if (hasQuorum && leaders(nodes).values().stream().noneMatch(status -> status.commit() > 0)) {
                 return true;
             }
         }
         return false;
+    }
+
+    List<LocalProcess> nodes() {
+        return processes.stream().filter(LocalProcess::isNode).toList();
+    }
+
+    private Map<String, List<LocalProcess>> groups() {
+        return nodes().stream().collect(Collectors.groupingBy(LocalProcess::group));
+    }
+
+    /**
+     * Returns the name of a group's leader with the highest term, if a running node is a leader.
+     *
+     * @param group such as {@code g2}; empty if there is only one
+     */
+    public Optional<String> leaderOf(String group) throws IOException {
+        return leaders(groups().getOrDefault(group, List.of())).entrySet().stream()
+                .max(Comparator.comparingLong(leader -> leader.getValue().term()))
+                .map(Map.Entry::getKey);
+    }
+
+    private static Map<String, NodeStatus> leaders(List<LocalProcess> nodes) throws IOException {
+        Map<String, NodeStatus> leaders = new LinkedHashMap<>();
+        for (LocalProcess node : nodes) {
+            node.status()
+                    .filter(status -> status.role() == Role.LEADER)
+                    .ifPresent(status -> leaders.put(node.name(), status));
+        }
+        return leaders;
     }
 
     /** Kills the named processes, or all. Returns the names of those that were running. */
@@ -324,14 +317,19 @@ public final class Deployment {
                 .orElseThrow(() -> new IllegalArgumentException("there is no such process: name=" + name));
     }
 
-    /** Prints the state of the Raft nodes whenever it changes, until none runs. */
-    public void watch(Output out) throws IOException, InterruptedException {
-        NodeTable.watch(groups, out);
+    /** Returns the clients' addresses of all processes. */
+    public List<String> addresses() {
+        return processes.stream().map(LocalProcess::address).toList();
     }
 
-    /** Prints the stack traces of the nodes of a cluster that crashed in their last run. */
-    public static void reportCrashes(RaftCluster cluster, Environment environment) throws IOException {
-        reportCrashes(Layout.of(cluster), environment);
+    /** Returns a command in the form in which a process executes it, even a node that serves only its router. */
+    public Command admittedBy(String name, Command command) throws IOException {
+        return named(name).admitted(command);
+    }
+
+    /** Prints the stack traces of the processes that crashed in their last run. */
+    public void reportCrashes(Environment environment) throws IOException {
+        reportCrashes(processes, environment);
     }
 
     private static void reportCrashes(List<LocalProcess> processes, Environment environment) throws IOException {
@@ -348,19 +346,17 @@ public final class Deployment {
         return running;
     }
 
-    private List<LocalProcess> select(List<String> names) throws IOException, InterruptedException {
+    private List<LocalProcess> select(List<String> names) throws IOException {
         List<String> known = processes.stream().map(LocalProcess::name).toList();
         List<String> wanted = new ArrayList<>();
         for (String name : names) {
             String prefix = name.replaceFirst("leader$", "");
-            RaftCluster group = name.isEmpty() ? null : groups.get(prefix);
+            List<LocalProcess> group = name.isEmpty() ? null : groups().get(prefix);
             if (group != null && name.equals(prefix)) {
-                group.names().forEach(node -> wanted.add(prefix + node));
+                group.forEach(node -> wanted.add(node.name()));
             } else if (group != null) {
-                wanted.add(prefix
-                        + group.leader()
-                                .orElseThrow(() -> new IOException("there is no leader now; try again, or name a node"))
-                                .name());
+                wanted.add(leaderOf(prefix)
+                        .orElseThrow(() -> new IOException("there is no leader now; try again, or name a node")));
             } else if (known.contains(name)) {
                 wanted.add(name);
             } else {

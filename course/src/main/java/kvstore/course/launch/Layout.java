@@ -4,25 +4,31 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import kvstore.course.learn.Week;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
 import kvstore.simple.cluster.Groups;
+import kvstore.simple.launch.ClusterMain;
+import kvstore.simple.launch.GroupMain;
+import kvstore.simple.launch.LocalProcesses;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.replication.ReplicaMain;
+import kvstore.simple.server.Invocation;
 import kvstore.simple.server.ServerMain;
 import kvstore.simple.sharding.RouterMain;
 import kvstore.simple.store.ServiceProcess;
+import kvstore.simple.store.StoreMain;
 import kvstore.simple.versions.VersionsMain;
 
-/** The names, ports and arguments of each week's processes. */
+/** The names, ports and arguments of each week's processes. From week 7 on, the week's main class lists them. */
 final class Layout {
     private static final String SERVER = ServerMain.class.getName();
     private static final String ROUTER = RouterMain.class.getName();
     private static final String REPLICA = ReplicaMain.class.getName();
+    private static final int REDIS_TO_PEER_PORT = ClusterFile.PEER_PORT_DISTANCE - ClusterFile.REDIS_PORT_DISTANCE;
 
     private final Path directory;
 
@@ -44,8 +50,20 @@ final class Layout {
         };
     }
 
-    /** Returns the processes of week 4, 5, 6, 10 or 12. */
-    List<LocalProcess> of(Week week, int first) {
+    /** Returns the ports that a new directory's processes will use, before any file exists. */
+    IntStream portsOf(Week week, int first) throws IOException {
+        if (week.compareTo(Week.WEEK7) < 0 || week == Week.WEEK12) {
+            return of(week, first).stream()
+                    .flatMap(process -> process.ports().stream())
+                    .mapToInt(port -> port);
+        }
+        int count = week.hasNodes() ? Groups.NODES : 1 + Groups.COUNT * Groups.NODES;
+        return IntStream.range(first, first + count).flatMap(port -> IntStream.of(port, port + REDIS_TO_PEER_PORT));
+    }
+
+    /** Returns the processes of a week. In an empty directory, its Raft groups are created. */
+    List<LocalProcess> of(Week week, int first) throws IOException {
+        Invocation invocation = new Invocation(directory, first, Optional.empty());
         return switch (week) {
             case WEEK4 -> List.of(process("server", SERVER, false, List.of(first, first + 1)));
             case WEEK5 ->
@@ -60,14 +78,33 @@ final class Layout {
                         process("a", REPLICA, false, List.of(first), first + 1),
                         process("b", REPLICA, false, List.of(first + 1)),
                         process("c", REPLICA, true, List.of(first + 2)));
-            case WEEK10 -> services(first);
-            case WEEK12 -> List.of(versions(first));
-            default -> throw new IllegalArgumentException("no fixed processes: week=" + week);
+            case WEEK7, WEEK8 -> of(GroupMain.processes(invocation), week);
+            case WEEK9 -> of(ClusterMain.processes(invocation), week);
+            case WEEK10 -> of(StoreMain.processes(invocation), week);
+            case WEEK12 -> List.of(process("server", VersionsMain.class.getName(), false, List.of(first)));
+            default -> throw new IllegalArgumentException("no processes: week=" + week);
         };
     }
 
-    /** Returns the single server of week 10, and its optional Raft nodes on the following ports. */
-    private List<LocalProcess> services(int first) {
+    /** Week 9 leaves its last group for the student to add. */
+    private static List<LocalProcess> of(LocalProcesses program, Week week) {
+        List<LocalProcess> processes = new ArrayList<>();
+        for (LocalProcesses.Member member : program.members()) {
+            List<Integer> ports = new ArrayList<>(List.of(member.port()));
+            if (!member.name().equals(LocalProcesses.ROUTER)) {
+                ports.add(member.port() + REDIS_TO_PEER_PORT);
+            } else if (week == Week.WEEK10) {
+                ports.add(member.port() + ServiceProcess.METRICS_PORT_DISTANCE);
+            }
+            boolean isOptional = week == Week.WEEK9 && member.name().startsWith("g" + Groups.COUNT);
+            processes.add(new LocalProcess(
+                    member.name(), member.store(), ports, program.argumentsOf(member.name()), isOptional));
+        }
+        return processes;
+    }
+
+    /** Returns week 10's processes in a directory of version 0.9 or earlier: a server, and three optional Raft nodes. */
+    List<LocalProcess> services(int first) {
         Path store = directory.resolve(ServiceMain.SERVER).resolve(ServiceProcess.STORE);
         List<LocalProcess> processes = new ArrayList<>(List.of(service(ServiceMain.SERVER, store, first, false)));
         for (int node = 1; node <= Groups.NODES; node++) {
@@ -81,54 +118,24 @@ final class Layout {
     private LocalProcess service(String name, Path store, int port, boolean isNode) {
         List<Integer> ports = new ArrayList<>(List.of(port, port + ServiceProcess.METRICS_PORT_DISTANCE));
         if (isNode) {
-            ports.add(port - ClusterFile.REDIS_PORT_DISTANCE + ClusterFile.PEER_PORT_DISTANCE);
+            ports.add(port + REDIS_TO_PEER_PORT);
         }
         List<String> arguments = List.of(
                 ServiceMain.class.getName(), directory.toAbsolutePath().toString(), name, Integer.toString(port));
         return new LocalProcess(name, store, ports, arguments, isNode);
     }
 
-    private LocalProcess versions(int port) {
-        Path store = directory.resolve("server").resolve("store");
-        List<String> arguments =
-                List.of(VersionsMain.class.getName(), store.toAbsolutePath().toString(), Integer.toString(port));
-        return new LocalProcess("server", store, List.of(port), arguments, false);
-    }
-
-    static List<LocalProcess> of(RaftCluster cluster) throws IOException {
-        return nodes(cluster, "", RaftNodeMain.class, false);
-    }
-
-    /** Returns the router of week 9 and the nodes of its groups. The last group is optional. */
-    List<LocalProcess> of(int routerPort, Map<String, RaftCluster> groups) throws IOException {
-        Path lock = directory.resolve("router").resolve("lock");
-        List<String> arguments = List.of(
-                ProjectMain.Router.class.getName(), lock.toAbsolutePath().toString(), Integer.toString(routerPort));
-        List<LocalProcess> processes =
-                new ArrayList<>(List.of(new LocalProcess("router", lock, List.of(routerPort), arguments, false)));
-        for (Map.Entry<String, RaftCluster> group : groups.entrySet()) {
-            boolean isOptional = group.getKey().equals(groupName(Groups.COUNT));
-            processes.addAll(nodes(group.getValue(), group.getKey(), ProjectMain.Node.class, isOptional));
-        }
-        return processes;
-    }
-
-    static String groupName(int group) {
-        return "g" + group;
-    }
-
-    private static List<LocalProcess> nodes(RaftCluster cluster, String prefix, Class<?> main, boolean isOptional)
-            throws IOException {
-        List<LocalProcess> nodes = new ArrayList<>();
-        for (String name : cluster.names()) {
-            nodes.add(new LocalProcess(
-                    prefix + name,
-                    cluster.directory().resolve(name).resolve(NodeFiles.LOG),
-                    cluster.ports(name),
-                    List.of(main.getName(), cluster.directory().toAbsolutePath().toString(), name),
-                    isOptional));
-        }
-        return nodes;
+    /** Returns the nodes of {@code kv raft start}, which also serve {@code kv --connect}. */
+    static List<LocalProcess> of(RaftCluster cluster) {
+        String directory = cluster.directory().toAbsolutePath().toString();
+        return cluster.names().stream()
+                .map(name -> new LocalProcess(
+                        name,
+                        cluster.directory().resolve(name).resolve(NodeFiles.LOG),
+                        cluster.ports(name),
+                        List.of(RaftNodeMain.class.getName(), directory, name),
+                        false))
+                .toList();
     }
 
     private LocalProcess process(String name, String main, boolean isOptional, List<Integer> ports, int... peers) {

@@ -6,16 +6,25 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kvstore.admin.cluster.NodeProcesses;
 import kvstore.course.learn.Watchdog;
+import kvstore.course.raft.node.RaftCluster;
 import kvstore.directory.FileNames;
 import kvstore.io.RealDisk;
 import kvstore.net.link.Sockets;
 import kvstore.net.link.Timeouts;
+import kvstore.simple.launch.NodeStatus;
+import kvstore.simple.operations.Peers;
+import kvstore.simple.raft.ClusterFile;
+import kvstore.simple.server.Client;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Reply;
 import kvstore.simple.store.ServiceProcess;
+import kvstore.simple.store.StoreMain;
 
 /**
  * One process of a {@link Deployment}. It is identified by the lock on its store, so no process ID can become stale.
@@ -26,7 +35,49 @@ import kvstore.simple.store.ServiceProcess;
  */
 record LocalProcess(String name, Path store, List<Integer> ports, List<String> arguments, boolean isOptional) {
     private static final long STOP_SECONDS = 60;
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
     private static final int MAX_REPORT_LINES = 16;
+
+    String address() {
+        return RaftCluster.HOST + ":" + ports.getFirst();
+    }
+
+    /** Returns whether this is a Raft node, named like {@code n1} or {@code g2n1}. */
+    boolean isNode() {
+        return name.matches("(g\\d)?n\\d");
+    }
+
+    /** Returns a node's group: {@code g2}, or the empty string if there is only one. */
+    String group() {
+        return name.replaceFirst("n\\d$", "");
+    }
+
+    /** Returns a node's own view, unless it is stopped or does not reply. */
+    Optional<NodeStatus> status() throws IOException {
+        if (handle().isEmpty()) {
+            return Optional.empty();
+        }
+        int port = cluster().redisPort(name.substring(group().length()));
+        try (Client node = new Client(port, STATUS_TIMEOUT)) {
+            return Optional.of(NodeStatus.parse(
+                    node.handle(admitted(Command.of(NodeStatus.COMMAND))).as(Reply.Status.class)));
+        } catch (IOException unreachable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a command as this process accepts it from the launcher. A node of week 10 needs its group's secret. */
+    Command admitted(Command command) throws IOException {
+        return isNode() && isProtected() ? new Peers(cluster().id()).wrap(command) : command;
+    }
+
+    private ClusterFile cluster() throws IOException {
+        return ClusterFile.read(store.toAbsolutePath().resolveSibling("").resolveSibling(""));
+    }
+
+    private boolean isProtected() {
+        return List.of(StoreMain.class.getName(), ServiceMain.class.getName()).contains(arguments.getFirst());
+    }
 
     Path log() {
         return store.resolveSibling("log.txt");
@@ -51,7 +102,7 @@ record LocalProcess(String name, Path store, List<Integer> ports, List<String> a
 
     /** Rejects the start of a process of week 10 without a valid password. */
     void checkPassword() throws IOException {
-        if (arguments.get(0).equals(ServiceMain.class.getName())) {
+        if (isProtected() && (!isNode() || group().isEmpty())) { // the nodes behind a router have none
             ServiceProcess.checkPassword(store.resolveSibling(""));
         }
     }

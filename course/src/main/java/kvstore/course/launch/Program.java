@@ -41,7 +41,7 @@ public record Program(@Nullable Path copy, String classPath, List<String> javaOp
             throws IOException {
         Path copy = requested == null ? recordedIn(directory) : requested;
         if (copy == null) {
-            return new Program(null, System.getProperty("java.class.path"));
+            return reference();
         }
         if (requested == null) {
             environment.err().println("Using --mine, as before; to run our code, delete " + directory.resolve(MINE));
@@ -49,6 +49,17 @@ public record Program(@Nullable Path copy, String classPath, List<String> javaOp
         StudentCode code = new StudentCode(environment);
         String classPath = requested == null && week.hasNodes() ? code.raftClassPath(copy) : code.classPath(week, copy);
         return new Program(copy.toRealPath(), classPath);
+    }
+
+    /** Returns our code. */
+    public static Program reference() {
+        return new Program(null, System.getProperty("java.class.path"));
+    }
+
+    /** Compiles the student's copy of a week. */
+    public static Program of(Week week, StudentCode code) throws IOException {
+        String classPath = code.classPath(week, code.directory(week));
+        return new Program(code.directory(week).toRealPath(), classPath);
     }
 
     /** Compiles the student's latest Raft node. */
@@ -76,8 +87,12 @@ public record Program(@Nullable Path copy, String classPath, List<String> javaOp
         return Objects.equals(copy, recordedIn(directory));
     }
 
-    boolean replacesReferenceIn(Path directory) throws IOException {
-        return copy != null && recordedIn(directory) == null;
+    /** Returns whether the student's version of a class would replace ours, which the directory has run so far. */
+    boolean replacesReferenceIn(Path directory, Class<?> type) throws IOException {
+        Path classes = Path.of(classPath.split(File.pathSeparator, 2)[0]);
+        return copy != null
+                && recordedIn(directory) == null
+                && Files.exists(classes.resolve(type.getName().replace('.', '/') + ".class"));
     }
 
     void recordIn(Path directory) throws IOException {

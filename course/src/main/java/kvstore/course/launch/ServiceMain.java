@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import kvstore.simple.store.ServiceNode;
 import kvstore.simple.store.ServiceProcess;
 
-/** The processes of week 10: a single server, or a node of the cluster in a subdirectory. */
+/** Runs week 10's directories of version 0.9 or earlier: a single server, or a node of the cluster in a subdirectory. */
 public final class ServiceMain {
     static final String SERVER = "server";
     static final String CLUSTER = "cluster";

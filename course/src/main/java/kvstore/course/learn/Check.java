@@ -142,7 +142,7 @@ final class Check {
      * debugging exercise is built from these classes. Returns the errors.
      */
     private List<String> replaceStubs(List<Task> checked, TestRun run, Path classes) throws IOException {
-        if (OwnDesign.writtenIn(exercises, copy).isEmpty()) {
+        if (WhoseCode.named(exercises, copy).design().isEmpty()) {
             return List.of();
         }
         Set<String> files = new TreeSet<>();

@@ -65,7 +65,7 @@ final class CopyUpdate {
                 new TreeMap<>(Baseline.ofReference(exercises, copy.file(""), copy.isSignaturesOnly())
                         .files());
         Optional<WorkingCopy> week7 = week == Week.WEEK8
-                ? EarlierWeek.beforeWeek8(exercises, copy, notes).own()
+                ? WhoseCode.beforeWeek8(exercises, copy, notes).guided()
                 : Optional.empty();
         if (week7.isPresent()) {
             Inheritance.take(week7.get(), copy, given);

@@ -14,7 +14,7 @@ import kvstore.cli.terminal.Failures;
 import kvstore.cli.terminal.WordWrap;
 import org.jspecify.annotations.Nullable;
 
-/** The report of {@code kv learn status}: the progress of each week, and the next step. Nothing is compiled or written. */
+/** The report of {@code kv learn status}: the progress of each week, whose code the latest builds on, and the next step. Nothing is compiled or written. */
 public final class CourseStatus {
     /** What follows the last week of the main path. */
     static final String ENDING =
@@ -80,10 +80,12 @@ public final class CourseStatus {
 
     private List<String> lines() throws IOException {
         List<String> next = List.of();
+        Exercises latest = null;
         for (Week week : Week.values()) {
             if (WorkingCopy.exists(directory(week), week)) {
                 try {
-                    next = addWeek(Exercises.of(week, root));
+                    latest = Exercises.of(week, root);
+                    next = addWeek(latest);
                 } catch (IOException e) {
                     addRow(week, "needs your attention");
                     problems.add("Next: " + Failures.message(e));
@@ -97,6 +99,10 @@ public final class CourseStatus {
         List<String> lines = new ArrayList<>(notes);
         lines.addAll(rows);
         lines.add("");
+        if (latest != null && problems.isEmpty()) {
+            WorkingCopy copy = CopyUpdate.preview(latest, directory(latest.week()));
+            lines.addAll(WhoseCode.lines(WhoseCode.beneathTests(latest, copy, Track.MAIN, note -> {})));
+        }
         lines.addAll(problems);
         if (problems.isEmpty()) {
             lines.addAll(next.isEmpty() ? List.of(ENDING) : next);
@@ -129,8 +135,9 @@ public final class CourseStatus {
         if (open.isEmpty()) {
             row += passed ? ", passed" : ", to check";
         }
-        Optional<OwnDesign> design = OwnDesign.writtenIn(exercises, copy);
-        boolean passedOwn = design.isPresent() && design.get().hasPassed();
+        Optional<OwnDesign> design = WhoseCode.named(exercises, copy).design();
+        boolean passedOwn = design.isPresent()
+                && WhoseCode.finished(exercises, copy).design().isPresent();
         if (passedOwn && !passed) {
             row = design.get().task().name() + " passed, which counts as the week; guided: " + row;
         } else if (design.isPresent()) {

@@ -13,15 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.bench.process.ScratchDirectory;
 
 /**
- * Compiles the program of one track across weeks. An earlier week contributes the student's code if its copy has no stub
- * left in that track, and otherwise the reference code. The classes are cached by the contents of their sources.
+ * Compiles the program of one track across weeks, from the code that {@link WhoseCode} has chosen. The classes are cached by the contents of their sources.
  */
 final class EngineBuild {
     private final Exercises exercises;
@@ -31,24 +30,27 @@ final class EngineBuild {
     /** Keyed by the path below the source root. */
     private final Map<String, Path> sources = new LinkedHashMap<>();
 
-    private final List<Week> ownWeeks = new ArrayList<>();
-    private final List<EarlierWeek> earlier = new ArrayList<>();
-    private final List<String> updates = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
+    private final Set<Week> ownWeeks = new TreeSet<>();
+    private final List<OwnDesign> designs = new ArrayList<>();
 
-    /** Text files to put beside the classes, by their path. */
-    private final Map<String, String> resources = new TreeMap<>();
-
-    /** Selects the sources of the weeks before that of {@code copy}. */
-    EngineBuild(Exercises exercises, WorkingCopy copy, Track track) throws IOException {
+    /** @param earlier the weeks beneath that of {@code copy} */
+    EngineBuild(Exercises exercises, WorkingCopy copy, Track track, List<WhoseCode> earlier) throws IOException {
         this.exercises = exercises;
         this.copy = copy;
         this.track = track;
-        for (Week week : exercises.week().prerequisites(track)) {
-            addEarlier(week);
+        // Weeks 7 and 8 share a module. A copy of week 8 has both, because CopyUpdate has merged week 7 into it.
+        Map<String, WhoseCode> modules = new LinkedHashMap<>();
+        for (WhoseCode code : earlier) {
+            modules.merge(
+                    code.week().module(), code, (first, next) -> next.guided().isPresent() ? next : first);
         }
-        if (exercises.week() == Week.WEEK8) { // CopyUpdate has merged week 7 into the copy
-            earlier.add(EarlierWeek.beforeWeek8(exercises, copy, updates::add));
+        modules.remove(exercises.week().module());
+        for (WhoseCode code : modules.values()) {
+            code.guided().ifPresent(own -> ownWeeks.add(code.week()));
+            addSources(code.week(), code.guided());
+        }
+        for (WhoseCode code : earlier) {
+            provide(code.design());
         }
         if (track == Track.OWN) {
             addFoundation(exercises.week(), copy);
@@ -61,31 +63,17 @@ final class EngineBuild {
     /** Adds the week of the copy itself, whether it is finished or not. */
     EngineBuild withCurrentWeek() throws IOException {
         ownWeeks.add(exercises.week());
-        notes.add(exercises.week() + ": your code, from " + copy.named());
         addSources(exercises.week(), Optional.of(copy));
         return this;
     }
 
-    /** Adds the designs that the student has for the components of a week's processes. */
-    void useOwnDesigns() throws IOException {
-        Week week = exercises.week();
-        List<OwnDesign> designs = new ArrayList<>();
-        if (week != Week.WEEK12) { // its versions are built into the guided engine
-            for (Week earlier : Week.withEngines()) {
-                OwnDesign.passedBeside(copy, earlier).ifPresent(designs::add);
-            }
+    /** Adds a design, and registers it as the provider of its component. */
+    void provide(Optional<OwnDesign> design) throws IOException {
+        if (design.isPresent()) {
+            addFoundation(design.get().week(), design.get().copy());
+            addSources(design.get());
+            designs.add(design.get());
         }
-        if (week == Week.WEEK7) {
-            OwnDesign.writtenIn(exercises, copy).ifPresent(designs::add);
-        } else if (week == Week.WEEK8 || week.prerequisites(track).contains(Week.WEEK8)) {
-            OwnDesign.passedBeside(copy, Week.WEEK7).ifPresent(designs::add);
-        }
-        for (OwnDesign design : designs) {
-            addFoundation(design.week(), design.copy());
-            addSources(design);
-        }
-        resources.putAll(OwnDesign.services(designs));
-        notes.addAll(OwnDesign.notesForServers(designs));
     }
 
     /** Leaves out the files of the current week's unwritten exercises, so that the reference classes run instead. */
@@ -100,32 +88,6 @@ final class EngineBuild {
     /** The weeks that contribute the student's code. */
     List<Week> ownWeeks() {
         return List.copyOf(ownWeeks);
-    }
-
-    /** Describes any updates of the earlier copies, and whose code each week contributes. */
-    List<String> notes() {
-        return Stream.of(updates.stream(), earlier.stream().map(EarlierWeek::note), notes.stream())
-                .flatMap(lines -> lines)
-                .toList();
-    }
-
-    /** Like {@link #notes}, with one line for all earlier weeks, because a student sees it on every check. */
-    List<String> briefNotes() {
-        return earlier.isEmpty()
-                ? List.copyOf(updates)
-                : Stream.concat(updates.stream(), Stream.of(EarlierWeek.summary(earlier)))
-                        .toList();
-    }
-
-    private void addEarlier(Week week) throws IOException {
-        EarlierWeek choice = EarlierWeek.of(week, copy, updates::add);
-        earlier.add(choice);
-        if (week == Week.WEEK8 && choice.own().isEmpty()) {
-            addEarlier(Week.WEEK7); // its copy has the reference code of week 8
-            return;
-        }
-        choice.own().ifPresent(own -> ownWeeks.add(week));
-        addSources(week, choice.own());
     }
 
     /** Adds the track's packages and those that the student has created, from a copy or else from the repository. */
@@ -172,9 +134,7 @@ final class EngineBuild {
                 addSource(name, design.copy().file(name));
             }
         }
-        if (!ownWeeks.contains(design.week())) {
-            ownWeeks.add(design.week());
-        }
+        ownWeeks.add(design.week());
     }
 
     private static boolean isMain(String name) {
@@ -206,7 +166,8 @@ final class EngineBuild {
                 if (!errors.isEmpty()) {
                     return new Result(List.of(), errors);
                 }
-                for (Map.Entry<String, String> resource : resources.entrySet()) {
+                for (Map.Entry<String, String> resource :
+                        OwnDesign.services(designs).entrySet()) {
                     Path file = compiled.resolve(resource.getKey());
                     Files.createDirectories(file.getParent());
                     Files.writeString(file, resource.getValue());
@@ -236,7 +197,7 @@ final class EngineBuild {
     }
 
     private String cacheKey(List<Path> libraries) throws IOException {
-        StringBuilder inputs = new StringBuilder(resources.toString());
+        StringBuilder inputs = new StringBuilder(OwnDesign.services(designs).toString());
         for (Path source : sources.values()) {
             inputs.append(source).append(Files.readString(source, ISO_8859_1));
         }

@@ -65,11 +65,10 @@ public final class Export {
                         && RealDisk.instance().list(directory).isEmpty())) {
             throw new IOException(directory + " is not an empty directory, and nothing is overwritten; name a new one");
         }
-        List<OwnDesign> designs = new ArrayList<>();
-        for (Week week : Week.ofOwnStore()) {
-            OwnDesign.passedIn(week, parent.resolve(week.toString()), root).ifPresent(designs::add);
-        }
-        List<ExportedWeek> weeks = ExportedWeek.in(parent, root, designs, notes);
+        List<ExportedWeek> started = ExportedWeek.startedIn(parent, root, notes);
+        List<OwnDesign> designs =
+                started.stream().flatMap(week -> week.code().design().stream()).toList();
+        List<ExportedWeek> weeks = ExportedWeek.among(started, notes);
         List<Week> exported = Stream.concat(
                         weeks.stream().map(ExportedWeek::week), designs.stream().map(OwnDesign::week))
                 .distinct()
@@ -104,6 +103,7 @@ public final class Export {
         }
         List<String> lines = new ArrayList<>(List.of(
                 "Exported " + names(exported.stream()) + " to " + directory + ", in " + files.size() + " files."));
+        lines.addAll(WhoseCode.lines(export.asExported(ExportedWeek.running(started))));
         String unfinished = names(weeks.stream()
                 .filter(week -> !week.blockedTests(weeks).isEmpty())
                 .map(ExportedWeek::week));
@@ -119,6 +119,15 @@ public final class Export {
             lines.add("The first start needs a password in the environment variable " + PasswordFile.VARIABLE + ".");
         }
         return lines;
+    }
+
+    /** Corrects the decisions for a week 8 that was left out, and for a shell on week 1, which needs no compaction. */
+    private List<WhoseCode> asExported(List<WhoseCode> running) {
+        return running.stream()
+                .map(code ->
+                        !finished().contains(code.week()) && code.isStudents() ? WhoseCode.ours(code.week()) : code)
+                .map(code -> latest() == Week.WEEK1 ? code.asNamed() : code)
+                .toList();
     }
 
     private static String names(Stream<Week> weeks) {
@@ -165,11 +174,6 @@ public final class Export {
         designs.stream()
                 .filter(design -> design.week().hasNodes())
                 .forEach(node -> node.task().provides().forEach((service, own) -> services.put(service, Set.of(own))));
-        if (storage == Week.WEEK3) {
-            OwnDesign.notesForServers(designs).forEach(notes);
-        } else {
-            engine.ifPresent(own -> notes.accept(own.note() + "; only the engine of week3 compacts"));
-        }
         services.values().forEach(entryPoints::addAll);
         weeks.forEach(week -> entryPoints.add(entryPointOf(week.week()).getName()));
         if (main == StoreMain.class) {

@@ -17,11 +17,10 @@ import java.util.function.Consumer;
  * @param copy the source of the week's code; for week 7, this is week 8's copy if that is exported
  * @param states the state of each exercise of the main path, in course order
  */
-record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.State> states) {
-    /** Returns the started weeks that contribute to the store, in order. As in a check, our code replaces an unfinished week that a finished one or a passed design runs on. */
-    static List<ExportedWeek> in(Path parent, Path root, List<OwnDesign> designs, Consumer<String> notes)
-            throws IOException {
-        Map<Week, ExportedWeek> weeks = new EnumMap<>(Week.class);
+record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.State> states, WhoseCode code) {
+    /** Returns the weeks of the store that have a copy in a directory, in order. */
+    static List<ExportedWeek> startedIn(Path parent, Path root, Consumer<String> notes) throws IOException {
+        List<ExportedWeek> weeks = new ArrayList<>();
         for (Week week : Week.ofOwnStore()) {
             Path directory = parent.resolve(week.toString());
             if (WorkingCopy.exists(directory, week)) {
@@ -31,27 +30,41 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
                 for (Task task : exercises.tasks(Track.MAIN)) {
                     states.put(task, copy.state(exercises).of(task));
                 }
-                weeks.put(week, new ExportedWeek(exercises, copy, states));
+                weeks.add(new ExportedWeek(exercises, copy, states, WhoseCode.finished(exercises, copy)));
             }
         }
+        return weeks;
+    }
+
+    /** Returns the decision for each week that is finished, or that a finished week or a passed design runs on. */
+    static List<WhoseCode> running(List<ExportedWeek> started) {
+        Map<Week, WhoseCode> weeks = new EnumMap<>(Week.class);
         Set<String> needed = new HashSet<>();
-        weeks.values().stream().filter(ExportedWeek::isWritten).forEach(week -> needed.addAll(baseOf(week.week())));
-        for (OwnDesign design : designs) {
-            needed.addAll(baseOf(design.week() == Week.WEEK2 ? Week.WEEK3 : design.week())); // own-lsm does not compact
-        }
-        for (ExportedWeek week : List.copyOf(weeks.values())) {
-            if (!week.isWritten() && needed.contains(week.week().module())) {
-                weeks.remove(week.week());
-                notes.accept("Note: the guided exercises of " + week.week()
-                        + " are unfinished, so our code is exported in their place.");
+        for (ExportedWeek week : started) {
+            weeks.put(week.week(), week.code);
+            if (week.code.isStudents()) {
+                boolean yields = week.week() == Week.WEEK2 && week.code.design().isPresent(); // it does not compact
+                needed.addAll(baseOf(yields ? Week.WEEK3 : week.week()));
             }
         }
+        return Week.ofOwnStore().stream()
+                .filter(week -> needed.contains(week.module()))
+                .map(week -> weeks.getOrDefault(week, WhoseCode.ours(week)))
+                .toList();
+    }
+
+    /** Returns the weeks whose guided sources are exported. An unfinished one keeps its stubs only if nothing runs on it. */
+    static List<ExportedWeek> among(List<ExportedWeek> started, Consumer<String> notes) throws IOException {
+        Map<Week, ExportedWeek> weeks = new EnumMap<>(Week.class);
+        started.forEach(week -> weeks.put(week.week(), week));
+        running(started).stream().filter(code -> code.guided().isEmpty()).forEach(code -> weeks.remove(code.week()));
         ExportedWeek week7 = weeks.get(Week.WEEK7);
         ExportedWeek week8 = weeks.get(Week.WEEK8);
         if (week7 != null && week8 != null) {
-            EarlierWeek inherited = EarlierWeek.beforeWeek8(week8.exercises, week8.copy, notes);
-            if (inherited.own().isPresent()) {
-                weeks.put(Week.WEEK7, new ExportedWeek(week7.exercises, week8.copy, week7.states));
+            if (WhoseCode.beforeWeek8(week8.exercises, week8.copy, notes)
+                    .guided()
+                    .isPresent()) {
+                weeks.put(Week.WEEK7, new ExportedWeek(week7.exercises, week8.copy, week7.states, week7.code));
             } else {
                 weeks.remove(Week.WEEK8);
                 notes.accept(
@@ -68,24 +81,19 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, CopyState.S
 
     /** Returns whether the store can use this week, because it has no stub. */
     boolean isWritten() {
-        return states.keySet().stream().filter(this::isInStore).noneMatch(this::isStub);
-    }
-
-    private boolean isInStore(Task task) {
-        return !task.startsWithProgram() && exercises.files(task).stream().anyMatch(Track.MAIN::isInEngine);
+        return code.guided().isPresent();
     }
 
     private boolean isStub(Task task) {
         return states.get(task) == CopyState.State.STUB;
     }
 
-    /** Returns the modules that a week runs on, and its own. Week 10 also works without a Raft node. */
+    /** Returns the modules that a week runs on, and its own. Week 10 also has programs without the later ones. */
     private static Set<String> baseOf(Week week) {
         Set<String> modules = new HashSet<>(Set.of(week.module()));
-        week.prerequisites(Track.MAIN).forEach(earlier -> modules.add(earlier.module()));
-        if (week == Week.WEEK10) {
-            modules.remove(Week.WEEK8.module());
-        }
+        week.prerequisites(Track.MAIN).stream()
+                .filter(earlier -> week != Week.WEEK10 || earlier.compareTo(Week.WEEK4) <= 0)
+                .forEach(earlier -> modules.add(earlier.module()));
         return modules;
     }
 

@@ -62,7 +62,10 @@ public final class Learning {
         lines.addAll(List.of(openInEditor(directory), keepWithGit(directory), ""));
         if (week == Week.WEEK8) {
             CopyUpdate.open(exercises, directory, lines::add);
-            lines.add(1, EarlierWeek.beforeWeek8(exercises, copy, lines::add).note());
+            lines.addAll(
+                    1,
+                    WhoseCode.lines(List.of(
+                            WhoseCode.beforeWeek8(exercises, copy, lines::add).withoutDesign())));
         }
         lines.addAll(NextStep.lines(exercises, exercises.taskOrStage(first()), copy));
         return lines;
@@ -234,8 +237,9 @@ public final class Learning {
     private Report checkTrack(
             WorkingCopy copy, Track track, @Nullable Task asked, List<String> lines, ProgressListener doing)
             throws IOException, InterruptedException {
-        EngineBuild earlier = new EngineBuild(exercises, copy, track);
-        lines.addAll(earlier.briefNotes());
+        List<WhoseCode> weeks = WhoseCode.beneathTests(exercises, copy, track, lines::add);
+        lines.addAll(WhoseCode.lines(weeks));
+        EngineBuild earlier = new EngineBuild(exercises, copy, track, weeks);
         Check check = new Check(exercises, copy, track, earlier, doing);
         Check.Result result = asked == null ? check.all() : check.one(asked);
         if (!result.errors().isEmpty()) {

@@ -31,17 +31,6 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
                 : Optional.empty();
     }
 
-    /** Returns the design in the copy of a week next to {@code other}, once it has passed. */
-    static Optional<OwnDesign> passedBeside(WorkingCopy other, Week week) throws IOException {
-        return passedIn(week, other.sibling(week), other.root());
-    }
-
-    /** Like {@link #writtenIn}, once the design has passed. */
-    static Optional<OwnDesign> passedIn(Week week, Path directory, Path root) throws IOException {
-        Optional<OwnDesign> design = writtenIn(week, directory, root);
-        return design.isPresent() && design.get().hasPassed() ? design : Optional.empty();
-    }
-
     /** Returns the designs of earlier weeks whose classes that of a week may use: a tree may keep the log of the map. */
     static List<OwnDesign> foundationsOf(Week week, WorkingCopy copy) throws IOException {
         List<OwnDesign> designs = new ArrayList<>();
@@ -73,32 +62,6 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
     /** Whether servers run this design for new data. They need an engine that frees space, which only week 3's must. */
     boolean suitsServers() {
         return week == Week.WEEK3 || week.hasNodes();
-    }
-
-    /** Tells the student that this design runs. */
-    String note() {
-        return task.name() + ": your own design, from " + copy.named() + ", replaces the guided "
-                + (week.hasNodes() ? "node" : "engine");
-    }
-
-    /**
-     * Tells the student what a server does with each of their designs.
-     *
-     * @param designs in the order of their weeks
-     */
-    static List<String> notesForServers(List<OwnDesign> designs) {
-        String engine = designs.stream()
-                .filter(design -> design.week == Week.WEEK3)
-                .map(design -> design.task.name())
-                .findFirst()
-                .orElse("the engine week3");
-        return designs.stream()
-                .map(design -> design.suitsServers()
-                        ? design.note()
-                        : design.task.name()
-                                + ": opens only its existing stores, because it does not compact; new stores use "
-                                + engine)
-                .toList();
     }
 
     /** Returns what the student reads when all stages have passed. */

@@ -22,6 +22,11 @@ public final class StudentCode {
     private final Environment environment;
     private final Path root;
 
+    /** The decisions that are not printed yet. */
+    private final List<WhoseCode> chosen = new ArrayList<>();
+
+    private boolean defersNotes;
+
     public StudentCode(Environment environment) throws IOException {
         this.environment = environment;
         this.root = SourceTree.find().root().toRealPath();
@@ -135,10 +140,11 @@ public final class StudentCode {
         Track track = choice.design.isPresent() ? Track.OWN : Track.MAIN;
         Exercises exercises = Exercises.of(weekOf(ours), root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory(exercises.week()), track, this::note);
-        EngineBuild build = new EngineBuild(exercises, copy, track).withCurrentWeek();
+        EngineBuild build = build(exercises, copy, track);
+        WhoseCode week = WhoseCode.named(exercises, copy);
+        String other = defersNotes ? "" : "For your guided engine, add -e " + Engines.MINE + Engines.label(ours) + ".";
+        chosen.add(choice.design.isPresent() ? week.withNote(other) : week.withoutDesign());
         Path classes = compile(build, Engines.label(choice.name()));
-        choice.design.ifPresent(
-                own -> note(own.note() + "; for that one, select the engine " + Engines.MINE + Engines.label(ours)));
         Watchdog.guardCommand();
         List<Path> libraries = build.libraries();
         List<String> classPath = new ArrayList<>(List.of(classes.toString(), System.getProperty("java.class.path")));
@@ -151,8 +157,43 @@ public final class StudentCode {
                 String.join(File.pathSeparator, classPath));
     }
 
+    /** Several compilations. */
+    @FunctionalInterface
+    public interface Compilations<T> {
+        T run() throws IOException;
+    }
+
+    /** Prints whose code runs only once, for all that is compiled. */
+    public <T> T together(Compilations<T> compilations) throws IOException {
+        defersNotes = true;
+        try {
+            return compilations.run();
+        } finally {
+            defersNotes = false;
+            printChosen();
+        }
+    }
+
+    /** Notes that our code runs in place of a week that has no copy. */
+    public void skip(Week week) {
+        chosen.add(WhoseCode.ours(week));
+    }
+
+    private void printChosen() {
+        WhoseCode.lines(chosen).forEach(this::note);
+        chosen.clear();
+    }
+
+    private EngineBuild build(Exercises exercises, WorkingCopy copy, Track track) throws IOException {
+        List<WhoseCode> earlier = WhoseCode.beneath(exercises, copy, track, this::note);
+        chosen.addAll(earlier);
+        return new EngineBuild(exercises, copy, track, earlier).withCurrentWeek();
+    }
+
     private Path compile(EngineBuild build, String name) throws IOException {
-        build.notes().forEach(this::note);
+        if (!defersNotes) {
+            printChosen();
+        }
         EngineBuild.Result result = build.compile();
         if (!result.errors().isEmpty()) {
             Compilation.report("Compiler errors:", result.errors()).forEach(this::note);
@@ -176,22 +217,18 @@ public final class StudentCode {
     public String classPath(Week week, Path directory) throws IOException {
         Exercises exercises = Exercises.of(week, root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, this::note);
-        EngineBuild build = new EngineBuild(exercises, copy, Track.MAIN).withCurrentWeek();
-        // In weeks 10 and 12, every command passes through all exercises. An own design replaces the guided ones.
-        boolean usesOurs = week == Week.WEEK10
-                || week == Week.WEEK12
-                || OwnDesign.writtenIn(exercises, copy).isPresent();
-        if (usesOurs) {
+        EngineBuild build = build(exercises, copy, Track.MAIN);
+        WhoseCode code = WhoseCode.named(exercises, copy);
+        if (code.replacesStubs()) {
             build.omitUnwritten();
         }
-        build.useOwnDesigns();
+        build.provide(code.design());
+        List<String> unwritten = copy.state(exercises).unwritten(Track.MAIN);
+        String stubs = "Not written yet" + (code.replacesStubs() ? ", so our code is used: " : ": ")
+                + String.join(", ", unwritten) + ".";
+        chosen.add(unwritten.isEmpty() || code.design().isPresent() ? code : code.withNote(stubs));
         List<String> classPath =
                 new ArrayList<>(List.of(compile(build, week.toString()).toString()));
-        List<String> unwritten = copy.state(exercises).unwritten(Track.MAIN);
-        if (!unwritten.isEmpty()) {
-            note("Not written yet" + (usesOurs ? ", so our code is used: " : ": ") + String.join(", ", unwritten));
-        }
-
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             classPath.add(Path.of(entry).toAbsolutePath().toString());
         }

@@ -133,8 +133,11 @@ public final class StudentNodes implements Closeable {
     public static StudentNodes in(Path directory, Path root, Consumer<String> notes) throws IOException {
         Exercises exercises = Exercises.of(weekOf(directory), root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, notes);
-        Optional<OwnDesign> own = OwnDesign.writtenIn(exercises, copy);
-        own.map(OwnDesign::note).ifPresent(notes);
+        WhoseCode code = WhoseCode.named(exercises, copy);
+        Optional<OwnDesign> own = code.design();
+        if (own.isPresent()) {
+            WhoseCode.lines(List.of(code)).forEach(notes);
+        }
         return of(exercises, copy, task -> !task.placeholders().isEmpty(), own.map(OwnDesign::provider));
     }
 

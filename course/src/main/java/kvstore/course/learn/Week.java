@@ -92,7 +92,7 @@ public enum Week {
             return List.of(WEEK1, WEEK2, WEEK3, WEEK4, WEEK5, WEEK8);
         }
         if (this == WEEK10) {
-            return List.of(WEEK1, WEEK2, WEEK3, WEEK4, WEEK8);
+            return List.of(WEEK1, WEEK2, WEEK3, WEEK4, WEEK5, WEEK8, WEEK9);
         }
         return this == WEEK4 ? withEngines() : List.of(WEEK1, WEEK2, WEEK3, WEEK4);
     }

@@ -176,7 +176,7 @@ class ExportTest {
 
         assertThat(project.resolve("pom.xml")).content().contains("ClusterMain");
         assertThat(run.output()).contains("It starts a router and three Raft groups.");
-        assertThat(run.errors()).contains("week2 are unfinished, so our code is exported");
+        assertThat(run.output()).contains("Your code: week9\nOur code: week1, week2 (");
         assertThat(new ExportedStore(project).verify()).contains("ProjectModelTest");
         assertReadmeExplains("client --> router");
     }

@@ -31,7 +31,7 @@ class GivenProgramsTest {
 
         assertThat(copy.state(exercises).of(task)).isEqualTo(CopyState.State.STUB);
         assertThat(copy.state(exercises).unwritten(Track.MAIN)).isEmpty();
-        List<ExportedWeek> exported = ExportedWeek.in(student.directory(), exercises.root(), List.of(), note -> {});
+        List<ExportedWeek> exported = ExportedWeek.startedIn(student.directory(), exercises.root(), note -> {});
         assertThat(exported.get(0).isWritten()).isTrue();
         assertThat(exported.get(0).blockedTests(exported)).isEqualTo(task.tests());
     }

@@ -54,7 +54,7 @@ class LearnerJourneyIT {
             git(first, "pull", "--no-rebase", "--no-edit");
 
             Path second = cloneOf(first, "second clone");
-            assertThat(kv(second, "check", "week8", "simple-service")).contains("week4, week7: your code");
+            assertThat(kv(second, "check", "week8", "simple-service")).containsPattern("Your code: .*week4, week7");
             assertThat(second.resolve("learn/week4").resolve(COMMANDS))
                     .content()
                     .contains("updated commands", "SETNX");

@@ -8,6 +8,7 @@ import static kvstore.course.learn.Week.WEEK4;
 import static kvstore.course.learn.Week.WEEK7;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,7 +87,8 @@ class OwnDesignTest {
         assertThat(learn(WEEK1, "check", "own-map")).isEqualTo(1);
 
         assertThat(run.output()).containsOnlyOnce("next  own-map/").contains("open  own-map/", "marker");
-        assertThat(OwnDesign.passedBeside(copy(WEEK1), WEEK1)).isEmpty();
+        assertThat(WhoseCode.finished(Exercises.of(WEEK1, root), copy(WEEK1)).design())
+                .isEmpty();
     }
 
     @Test
@@ -125,11 +127,11 @@ class OwnDesignTest {
         write(WEEK1, "own/map/OwnMap");
 
         assertThat(run.kv("--mine", "put", "a", "1")).as(run::errors).isZero();
-        assertThat(run.errors()).contains("own-map: your own design");
+        assertThat(run.errors()).contains("Your code: own-map for week1");
         assertThat(engineIn(student.copy(WEEK1).resolve("data/own-map"))).isEqualTo("own-map");
 
         assertThat(run.kv("--mine", "-e", "week1", "stats")).as(run::errors).isZero();
-        assertThat(run.errors()).contains("own-map: your own design", "add -e my-week1");
+        assertThat(run.errors()).contains("Your code: own-map for week1", "add -e my-week1");
         assertThat(run.output()).contains("memtable_size: -", "recovery_bytes_read: ");
 
         assertThat(run.kv("--mine", "-e", "my-week1", "watch", "--listing", "0", "--paused", "--plain"))
@@ -161,7 +163,7 @@ class OwnDesignTest {
                 .close();
         write(WEEK3, "own/leveled/OwnLeveled");
         assertThat(engineOfServer("old")).isEqualTo("simple-leveled");
-        assertThat(notes).anyMatch(note -> note.endsWith("new stores use the engine week3"));
+        assertThat(notes).contains("own-lsm does not compact, so it opens only its existing stores.");
 
         pass(WEEK3);
 
@@ -213,7 +215,7 @@ class OwnDesignTest {
         pass(WEEK2);
         Path export = student.directory().resolve("export");
 
-        Export.write(root, student.directory(), export, notes::add);
+        List<String> lines = Export.write(root, student.directory(), export, notes::add);
 
         assertThat(export.resolve("src/main/resources/META-INF/services/kvstore.simple.adapter.StoreFactory"))
                 .hasContent("kvstore.simple.leveled.SimpleLeveledFactory\nkvstore.own.lsm.OwnLsmEngine");
@@ -222,7 +224,7 @@ class OwnDesignTest {
                     .content()
                     .doesNotContain(Task.NOT_DONE);
         }
-        assertThat(notes).anyMatch(note -> note.endsWith("new stores use the engine week3"));
+        assertThat(lines).contains("own-lsm does not compact, so it opens only its existing stores.");
     }
 
     @Test
@@ -240,6 +242,36 @@ class OwnDesignTest {
         assertThat(Exercises.sources(Path.of(classPath.split(File.pathSeparator, 2)[0]), ""))
                 .contains("kvstore/own/raft/OwnRaft.class")
                 .doesNotContain("kvstore/raft/store/LogStore.class");
+    }
+
+    @Test
+    @LongTest
+    void allCommandsAgreeOnWhoseCodeRunsInTwoLines() throws IOException {
+        Learning.of(WEEK2, root).start(student.copy(WEEK2));
+        Learning.of(WEEK7, root).start(student.copy(WEEK7));
+        write(WEEK7, "own/raft/OwnRaft");
+        pass(WEEK7);
+        student.solve(Week.WEEK9);
+        String ours = "Our code: week1, week2 (simple-chunk-write is not written yet), week3, week4, week5, week8";
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        StudentCode code = new StudentCode(new Environment(
+                InputStream.nullInputStream(),
+                OutputStream.nullOutputStream(),
+                new PrintStream(errors, true, UTF_8),
+                Map.of(),
+                Terminals.none()));
+
+        code.together(() ->
+                code.classPath(WEEK7, student.copy(WEEK7)) + code.classPath(Week.WEEK9, student.copy(Week.WEEK9)));
+
+        assertThat(errors.toString(UTF_8).lines()).containsExactly("Your code: own-raft for week7, week9", ours);
+        assertThat(Export.write(root, student.directory(), student.directory().resolve("export"), notes::add))
+                .containsSequence("Your code: own-raft for week7, week9", ours);
+        assertThat(CourseStatus.of(root, student.directory())).containsSequence("Your code: own-raft for week7", ours);
+        assertThat(learn(Week.WEEK9, "check", "project/routing"))
+                .as(run::output)
+                .isZero();
+        assertThat(run.output().lines()).startsWith("Your code: own-raft for week7", ours);
     }
 
     @Test
@@ -297,9 +329,9 @@ class OwnDesignTest {
     private String engineOfServer(String name) throws Exception {
         Path store = student.directory().resolve(name);
         Exercises exercises = Exercises.of(WEEK4, root);
-        EngineBuild build = new EngineBuild(exercises, copy(WEEK4), Track.MAIN);
-        build.useOwnDesigns();
-        notes.addAll(build.notes());
+        List<WhoseCode> earlier = WhoseCode.beneath(exercises, copy(WEEK4), Track.MAIN, notes::add);
+        EngineBuild build = new EngineBuild(exercises, copy(WEEK4), Track.MAIN, earlier);
+        notes.addAll(WhoseCode.lines(earlier));
         URL classes = build.compile().classes().get(0).toUri().toURL();
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader = new URLClassLoader(new URL[] {classes}, previous)) {

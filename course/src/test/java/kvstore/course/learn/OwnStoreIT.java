@@ -2,6 +2,7 @@ package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.course.learn.Week.WEEK1;
+import static kvstore.course.learn.Week.WEEK10;
 import static kvstore.course.learn.Week.WEEK2;
 import static kvstore.course.learn.Week.WEEK3;
 import static kvstore.course.learn.Week.WEEK4;
@@ -13,18 +14,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import kvstore.KeyValueStore;
 import kvstore.cli.Run;
+import kvstore.course.launch.Deployment;
+import kvstore.directory.CheckedText;
+import kvstore.io.RealDisk;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
+import kvstore.simple.operations.Login;
+import kvstore.simple.operations.PasswordFile;
+import kvstore.simple.operations.PasswordHash;
 import kvstore.simple.server.Client;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Reply;
+import kvstore.simple.server.ServerMain;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -126,6 +136,45 @@ class OwnStoreIT {
     }
 
     @Test
+    void week10RunsTheFinalProgramOnTheStudentsRouterAndNeverReplacesALostGroup() throws Exception {
+        student.solve(WEEK9, WEEK10);
+        trace(WEEK9, "simple/cluster/GroupRouter", "project");
+        Deployment.open(WEEK10, data, port);
+        new PasswordFile(RealDisk.instance(), data.resolve("router")).write(PasswordHash.of("correct horse", 1));
+
+        assertThat(start(WEEK10, "router", "g1")).as(run::errors).isZero();
+
+        assertThat(run.errors()).startsWith("Your code: week9, week10\nOur code: week1,");
+        assertThat(run.output()).containsPattern("g1n. .*\\(leader\\)");
+        try (Client client = new Client(port)) {
+            assertThat(client.handle(Command.of("GET", "a"))).isEqualTo(Login.NO_AUTH);
+            assertThat(client.handle(Command.of("AUTH", "correct horse"))).isEqualTo(Reply.ok());
+            Eventually.isTrue(() -> client.handle(Command.of("SET", "a", 1)).equals(Reply.ok()));
+        }
+        assertThat(data.resolve("router/log.txt")).content().contains("my week9");
+        assertThat(kv("learn", "stop", "week10")).isZero();
+        Files.move(data.resolve("g2"), data.resolveSibling("lost"));
+        assertThat(start(WEEK10)).isNotZero();
+        assertThat(run.errors()).contains("g2 is missing");
+    }
+
+    @Test
+    void week10OfAnEarlierReleaseKeepsItsServerAndData() throws Exception {
+        try (KeyValueStore store = ServerMain.openStore(data.resolve("server/store"))) {
+            store.put("a".getBytes(UTF_8), "1".getBytes(UTF_8));
+        }
+        new PasswordFile(RealDisk.instance(), data.resolve("server")).write(PasswordHash.of("correct horse", 1));
+        Files.write(data.resolve("RUN"), CheckedText.encode("processes format 1\nweek10 from port " + port + "\n"));
+
+        assertThat(kv("learn", "run", "week10")).as(run::errors).isZero();
+
+        try (Client client = new Client(port)) {
+            assertThat(client.handle(Command.of("AUTH", "correct horse"))).isEqualTo(Reply.ok());
+            assertThat(client.handle(Command.of("GET", "a"))).isEqualTo(new Reply.Bulk("1".getBytes(UTF_8)));
+        }
+    }
+
+    @Test
     void logsOfTheReferenceProjectAreNotReplayedByOtherCode() throws IOException {
         student.solve(WEEK9);
         assertThat(kv("learn", "run", "week9", "router", "--port=" + port))
@@ -178,7 +227,7 @@ class OwnStoreIT {
                 "--into=" + data);
 
         assertThat(status).as(() -> run.output() + run.errors()).isZero();
-        assertThat(run.errors()).contains("week3: our code", "n0: my week7");
+        assertThat(run.errors()).contains("Our code: week1, week2, week3", "n0: my week7");
     }
 
     @Test

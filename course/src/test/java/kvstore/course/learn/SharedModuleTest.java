@@ -36,7 +36,7 @@ class SharedModuleTest {
 
         List<String> lines = Learning.of(WEEK8, StarterHarness.root()).start(student.copy(WEEK8));
 
-        assertThat(lines).anyMatch(line -> line.startsWith("week7: your code"));
+        assertThat(lines).anyMatch(line -> line.equals("Your code: week7"));
         assertThat(student.source(WEEK8, LEADER)).content().contains("// my commit", Task.notDone(WEEK8, "read"));
         assertThat(student.copy(WEEK8).resolve("backup")).doesNotExist();
     }

@@ -98,8 +98,7 @@ class StudentCodeTest {
         assertThat(run.kv("--mine", "put", "a", "1")).isNotZero();
 
         assertThat(run.errors())
-                .containsSubsequence(
-                        "week1: your code", "week2: our code", "week3: your code", "WriteAheadLog.java:", "marker");
+                .containsSubsequence("Your code: week1, week3\n", "Our code: week2 (", "WriteAheadLog.java:", "marker");
     }
 
     @Test
@@ -133,7 +132,7 @@ class StudentCodeTest {
 
         assertThat(run.kv("learn", "check", "2", "--into", copy(Week.WEEK2))).isEqualTo(1);
 
-        assertThat(run.output()).contains("week1: your code", "passes with our code of the earlier weeks");
+        assertThat(run.output()).contains("Your code: week1", "passes with our code of the earlier weeks");
     }
 
     @Test
@@ -146,7 +145,7 @@ class StudentCodeTest {
                     .as(run::output)
                     .isZero();
 
-            assertThat(run.output()).contains("Final test passed").doesNotContain(": our code");
+            assertThat(run.output()).contains("Final test passed").doesNotContain("Our code:");
         }
     }
 

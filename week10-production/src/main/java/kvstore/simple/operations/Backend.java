@@ -1,12 +1,11 @@
 package kvstore.simple.operations;
 
 import java.io.Closeable;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kvstore.KeyValueStore;
-import kvstore.simple.server.Command;
+import kvstore.simple.operations.Backups.Restoring;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Handler;
 
@@ -14,16 +13,14 @@ import kvstore.simple.server.Handler;
  * The store of a {@link Service}: the one of week 4, a Raft node of week 8, or the router of week 9.
  *
  * @param files closes the store
- * @param beforeRestore the commands that make room for a backup
  */
-public record Backend(
-        Handler commands, Backups.Source source, Peers peers, Closeable files, List<Command> beforeRestore) {
+public record Backend(Handler commands, Backups.Source source, Peers peers, Closeable files, Restoring restoring) {
     public Backend(Handler commands, Backups.Source source, Peers peers, Closeable files) {
-        this(commands, source, peers, files, List.of());
+        this(commands, source, peers, files, Restoring.PLAIN);
     }
 
-    public Backend withBeforeRestore(List<Command> preparation) {
-        return new Backend(commands, source, peers, files, preparation);
+    public Backend with(Restoring other) {
+        return new Backend(commands, source, peers, files, other);
     }
 
     /** Returns the backend of a single server. */

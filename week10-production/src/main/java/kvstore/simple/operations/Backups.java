@@ -27,24 +27,33 @@ public final class Backups implements Handler {
         NavigableMap<byte[], byte[]> copy() throws IOException;
     }
 
+    /**
+     * How a restore writes to a store.
+     *
+     * @param before the commands that precede its first write
+     * @param set the name of the command that writes a pair
+     */
+    public record Restoring(List<Command> before, String set) {
+        public static final Restoring PLAIN = new Restoring(List.of(), "SET");
+    }
+
     private final Handler next;
     private final Source source;
     private final BackupFolder folder;
-    private final List<Command> beforeRestore;
+    private final Restoring restoring;
 
     /** A restore runs alone, because it would overwrite a write that follows its search for conflicts. */
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
-    /** Whether the running restore has sent {@link #beforeRestore}. Guarded by the write lock. */
+    /** Whether the running restore has sent {@link Restoring#before}. Guarded by the write lock. */
     private boolean isPrepared;
 
     public Backups(Handler next, Source source, BackupFolder folder) {
-        this(next, source, folder, List.of());
+        this(next, source, folder, Restoring.PLAIN);
     }
 
-    /** @param beforeRestore the commands that precede the first write of a restore */
-    public Backups(Handler next, Source source, BackupFolder folder, List<Command> beforeRestore) {
-        this.beforeRestore = List.copyOf(beforeRestore);
+    public Backups(Handler next, Source source, BackupFolder folder, Restoring restoring) {
+        this.restoring = restoring;
         this.next = next;
         this.source = source;
         this.folder = folder;
@@ -101,12 +110,12 @@ public final class Backups implements Handler {
     private void set(byte[] key, byte[] value) throws IOException {
         try {
             if (!isPrepared) {
-                for (Command command : beforeRestore) {
+                for (Command command : restoring.before()) {
                     next.handle(command).as(Reply.Status.class);
                 }
                 isPrepared = true;
             }
-            next.handle(Command.of("SET", key, value)).as(Reply.Status.class);
+            next.handle(Command.of(restoring.set(), key, value)).as(Reply.Status.class);
         } catch (IOException e) {
             throw new IOException("the restore is incomplete (" + e.getMessage() + "); run it again", e);
         }

@@ -27,7 +27,7 @@ public final class Service {
             throws IOException {
         Handler store = backend.commands();
         Metrics metrics =
-                new Metrics(new Backups(store, backend.source(), folder, backend.beforeRestore()), System::nanoTime);
+                new Metrics(new Backups(store, backend.source(), folder, backend.restoring()), System::nanoTime);
         this.backend = backend;
         this.shutdown = new Shutdown(command ->
                 Peers.isForwarded(command) ? store.handle(backend.peers().unwrap(command)) : metrics.handle(command));

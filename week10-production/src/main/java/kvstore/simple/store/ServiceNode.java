@@ -3,6 +3,8 @@ package kvstore.simple.store;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.UUID;
@@ -12,8 +14,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kvstore.KeyValueStore;
+import kvstore.codec.Printable;
+import kvstore.simple.launch.NodeStatus;
 import kvstore.simple.operations.Backend;
 import kvstore.simple.operations.Backups;
+import kvstore.simple.operations.Backups.Restoring;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
@@ -26,9 +31,13 @@ import kvstore.simple.server.Reply;
  * <p>For a backup, the node commits the command {@code MARK id}, and copies its store when it applies that entry. The
  * copy is thus the state at one log index, and has all acknowledged writes even on a follower. Other nodes, and this
  * node after a restart, ignore the entry.
+ *
+ * <p>A restore cannot hold back the clients of the other nodes. So it writes with {@code RESTORE.SET key value}, which the
+ * state machine rejects if the key has another value by then.
  */
 public final class ServiceNode {
     private static final String MARK = "MARK";
+    private static final String RESTORE_SET = "RESTORE.SET";
     private static final long COPY_TIMEOUT_SECONDS = 10;
 
     /** The copies that backups are waiting for, by the ID in their mark. */
@@ -47,14 +56,29 @@ public final class ServiceNode {
     }
 
     private void run(ServiceProcess process) throws IOException, InterruptedException {
-        node.run(
-                process.name(),
-                () -> process.start(new Backend(node.server().handler(), this::copy, node.peers(), node)));
+        Restoring restoring = new Restoring(List.of(), RESTORE_SET);
+        Backend backend = new Backend(NodeStatus.addedTo(node.server()), this::copy, node.peers(), node, restoring);
+        node.run(process.name(), () -> process.start(backend));
     }
 
     private Handler stateMachine(KeyValueStore store) {
         Handler commands = new Commands(store);
-        return command -> command.name().equals(MARK) ? applyMark(command, store) : commands.handle(command);
+        return command -> switch (command.name()) {
+            case MARK -> applyMark(command, store);
+            case RESTORE_SET -> setUnlessWritten(command, commands);
+            default -> commands.handle(command);
+        };
+    }
+
+    private static Reply setUnlessWritten(Command set, Handler store) throws IOException {
+        set.requireArguments(2);
+        byte[] key = set.bytes(1);
+        byte[] present =
+                store.handle(Command.of("GET", key)).as(Reply.Bulk.class).value();
+        return present == null || Arrays.equals(present, set.bytes(2))
+                ? store.handle(Command.of("SET", key, set.bytes(2)))
+                : new Reply.Failure("ERR a client of another node has written '" + Printable.abbreviated(key)
+                        + "' meanwhile; stop the clients, and delete their keys");
     }
 
     /** Runs on the node's thread, so the store cannot change during the copy. */

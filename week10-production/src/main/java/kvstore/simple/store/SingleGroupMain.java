@@ -13,9 +13,9 @@ public final class SingleGroupMain {
         Invocation invocation = Invocation.of(args, "PROCESS");
         Path data = invocation.directory();
         ServiceProcess.checkPassword(data.resolve(invocation.extra().orElse("n1")));
-        LocalProcesses processes = new LocalProcesses(invocation);
+        LocalProcesses processes = new LocalProcesses(SingleGroupMain.class, invocation);
         processes.addGroup(
                 "", invocation.port(), node -> ServiceNode.run(data, node.name(), ServiceProcess.backupsOf(data)));
-        processes.run(SingleGroupMain.class);
+        processes.run();
     }
 }

@@ -1,19 +1,18 @@
 package kvstore.simple.store;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import kvstore.directory.FileNames;
-import kvstore.io.RealDisk;
 import kvstore.simple.cluster.GroupRouter;
 import kvstore.simple.cluster.Groups;
 import kvstore.simple.cluster.RemoteGroups;
 import kvstore.simple.launch.LocalProcesses;
 import kvstore.simple.launch.LocalProcesses.Node;
+import kvstore.simple.launch.NodeStatus;
 import kvstore.simple.operations.Backend;
+import kvstore.simple.operations.Backups.Restoring;
 import kvstore.simple.operations.GroupService;
 import kvstore.simple.operations.Peers;
 import kvstore.simple.server.Command;
@@ -35,30 +34,31 @@ public final class StoreMain {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         Invocation invocation = Invocation.of(args, "PROCESS");
-        LocalProcesses processes = new LocalProcesses(invocation);
-        processes.addRouter(() -> startRouter(invocation.directory(), invocation.port()));
         if (invocation.extra().isEmpty()) {
             ServiceProcess.checkPassword(invocation.directory().resolve(LocalProcesses.ROUTER));
         }
+        processes(invocation).run();
+    }
+
+    /** Returns the processes, and creates their files in a new directory. */
+    public static LocalProcesses processes(Invocation invocation) throws IOException {
+        LocalProcesses processes = new LocalProcesses(StoreMain.class, invocation);
+        processes.addRouter(() -> startRouter(invocation.directory(), invocation.port()));
         for (int group = 1; group <= Groups.COUNT; group++) {
             processes.addGroup("g" + group, RemoteGroups.port(invocation.port(), group, 1), StoreMain::runNode);
         }
-        processes.run(StoreMain.class);
+        return processes;
     }
 
     private static void startRouter(Path data, int port) throws IOException {
         Handler router = GroupRouter.create(authenticatedGroups(data, port));
-
-        // The lock keeps a second router from replacing the password.
         Path directory = data.resolve(LocalProcesses.ROUTER);
-        RealDisk.instance().createDirectories(directory);
-        Closeable lock = RealDisk.instance().lock(directory.resolve(FileNames.LOCK));
         // A new ring has only group 1, but a backup may need the space of all groups.
         List<Command> joins = IntStream.rangeClosed(2, Groups.COUNT)
                 .mapToObj(group -> Command.of("JOIN", group))
                 .toList();
         new ServiceProcess(LocalProcesses.ROUTER, directory, port, ServiceProcess.backupsOf(data))
-                .start(Backend.of(router, lock).withBeforeRestore(joins));
+                .start(Backend.of(router, () -> {}).with(new Restoring(joins, "SET")));
     }
 
     /** Adds its group's secret to each command, because a node serves no other client. */
@@ -75,7 +75,7 @@ public final class StoreMain {
     private static void runNode(Node node) throws IOException, InterruptedException {
         PeerNode raft = new PeerNode(node.directory(), node.name(), RemoteGroups::stateMachine);
         raft.run(node.label(), () -> {
-            GroupService service = new GroupService(node.port(), raft.server().handler(), raft.peers(), raft);
+            GroupService service = new GroupService(node.port(), NodeStatus.addedTo(raft.server()), raft.peers(), raft);
             ServiceProcess.stopOnExit(node.label(), service::stop);
         });
     }

@@ -10,8 +10,12 @@ public final class ClusterMain {
     private ClusterMain() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
-        Invocation invocation = Invocation.of(args, "PROCESS");
-        LocalProcesses processes = new LocalProcesses(invocation);
+        processes(Invocation.of(args, "PROCESS")).run();
+    }
+
+    /** Returns the processes, and creates their files in a new directory. */
+    public static LocalProcesses processes(Invocation invocation) throws IOException {
+        LocalProcesses processes = new LocalProcesses(ClusterMain.class, invocation);
         processes.addRouter(() -> {
             RemoteGroups.startRouter(invocation.port());
             System.out.println(LocalProcesses.ROUTER + " listens on port " + invocation.port());
@@ -20,6 +24,6 @@ public final class ClusterMain {
             int firstPort = RemoteGroups.port(invocation.port(), group, 1);
             processes.addGroup("g" + group, firstPort, node -> GroupMain.runNode(node, RemoteGroups::stateMachine));
         }
-        processes.run(ClusterMain.class);
+        return processes;
     }
 }

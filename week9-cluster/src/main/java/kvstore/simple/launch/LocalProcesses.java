@@ -1,5 +1,6 @@
 package kvstore.simple.launch;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,18 +10,25 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import kvstore.directory.FileNames;
+import kvstore.io.RealDisk;
 import kvstore.simple.cluster.Groups;
 import kvstore.simple.raft.ClusterFile;
+import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.server.Invocation;
 import kvstore.simple.server.ServerEngine;
 
-/** The processes of a cluster. Each runs the same main class, with its name as the last argument. */
+/**
+ * The processes of a cluster. Each runs the same main class, with its name as the last argument. {@link #run} starts them
+ * in the foreground, and {@code kv learn run} in the background.
+ */
 public final class LocalProcesses {
     public static final String ROUTER = "router";
 
     private static final int GROUP_SIZE = 3;
     private static final long STOP_SECONDS = 30;
 
+    private final Class<?> main;
     private final Invocation invocation;
     private final Map<String, Member> members = new LinkedHashMap<>();
 
@@ -54,9 +62,19 @@ public final class LocalProcesses {
      */
     public record Node(Path directory, String name, String label, int port) {}
 
-    private record Member(int port, Program program, boolean isRouter) {}
+    /**
+     * One process.
+     *
+     * @param store the directory that it locks while it runs
+     */
+    public record Member(String name, int port, Path store, Program program) {
+        boolean isRouter() {
+            return name.equals(ROUTER);
+        }
+    }
 
-    public LocalProcesses(Invocation invocation) {
+    public LocalProcesses(Class<?> main, Invocation invocation) {
+        this.main = main;
         this.invocation = invocation;
     }
 
@@ -68,7 +86,17 @@ public final class LocalProcesses {
         if (!hasGroups) {
             ClusterFile.requireEmpty(invocation.directory());
         }
-        members.put(ROUTER, new Member(invocation.port(), program, true));
+        Path lock = invocation.directory().resolve(ROUTER).resolve("lock");
+        members.put(ROUTER, new Member(ROUTER, invocation.port(), lock, () -> runLocked(lock, program)));
+    }
+
+    /** The router has no store. Its lock keeps out a second router, and identifies its process. */
+    private static void runLocked(Path directory, Program program) throws IOException, InterruptedException {
+        RealDisk.instance().createDirectories(directory);
+        try (Closeable _ = RealDisk.instance().lock(directory.resolve(FileNames.LOCK))) {
+            program.run();
+            Thread.currentThread().join();
+        }
     }
 
     /**
@@ -93,15 +121,29 @@ public final class LocalProcesses {
         }
         for (String name : cluster.names()) {
             Node node = new Node(directory, name, group + name, cluster.redisPort(name));
-            members.put(node.label(), new Member(node.port(), () -> program.run(node), false));
+            Path log = directory.resolve(name).resolve(NodeFiles.LOG);
+            members.put(node.label(), new Member(node.label(), node.port(), log, () -> program.run(node)));
         }
     }
 
+    public List<Member> members() {
+        return List.copyOf(members.values());
+    }
+
+    /** Returns the main class and the arguments that run one process. */
+    public List<String> argumentsOf(String name) {
+        return List.of(
+                main.getName(),
+                invocation.directory().toAbsolutePath().toString(),
+                Integer.toString(invocation.port()),
+                name);
+    }
+
     /** Runs the named process in this JVM, or else all processes as its children, until the router exits. */
-    public void run(Class<?> main) throws IOException, InterruptedException {
+    public void run() throws IOException, InterruptedException {
         String name = invocation.extra().orElse(null);
         if (name == null) {
-            runAll(main);
+            runAll();
             return;
         }
         Member member = members.get(name);
@@ -112,14 +154,13 @@ public final class LocalProcesses {
         member.program().run();
     }
 
-    private void runAll(Class<?> main) throws IOException {
+    private void runAll() throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll));
         List<CompletableFuture<Void>> exits = new ArrayList<>();
         CompletableFuture<Void> routerExit = new CompletableFuture<>();
         for (Map.Entry<String, Member> member : members.entrySet()) {
             String name = member.getKey();
-            Process process =
-                    new ProcessBuilder(commandOf(main, name)).inheritIO().start();
+            Process process = new ProcessBuilder(commandOf(name)).inheritIO().start();
             started.put(member.getValue(), process);
             System.out.println(name + " is process " + process.pid() + ", on port "
                     + member.getValue().port());
@@ -137,7 +178,7 @@ public final class LocalProcesses {
         }
     }
 
-    private List<String> commandOf(Class<?> main, String name) {
+    private List<String> commandOf(String name) {
         List<String> command = new ArrayList<>();
         if (invocation.directory().getFileSystem().getSeparator().equals("/")) {
             // Ctrl-C reaches all processes at once. The children ignore it, and stopAll stops them in order.
@@ -147,11 +188,8 @@ public final class LocalProcesses {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-cp",
-                System.getProperty("java.class.path"),
-                main.getName(),
-                invocation.directory().toString(),
-                Integer.toString(invocation.port()),
-                name));
+                System.getProperty("java.class.path")));
+        command.addAll(argumentsOf(name));
         return command;
     }
 

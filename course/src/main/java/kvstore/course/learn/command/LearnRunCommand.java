@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "  week6         a b [c]",
             "  week7, week8  n1 n2 n3",
             "  week9         router g1 g2 [g3]; the nodes of g1 are g1n1 g1n2 g1n3",
-            "  week10        server [n1 n2 n3]; each needs STORE_PASSWORD at its first start",
+            "  week10        router g1 g2 g3; the first start needs STORE_PASSWORD",
             "  week12        server"
         })
 @Uses(

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "stop",
         description = "Kills the processes of 'kv learn run' like 'kill -9', and keeps their data.",
-        footer = {"", "In weeks 7 and 8, NAME can be leader; in week 9, g1leader, g2leader or g3leader."})
+        footer = {"", "In weeks 7 and 8, NAME can be leader; in weeks 9 and 10, g1leader, g2leader or g3leader."})
 @Uses(DATA)
 final class LearnStopCommand extends Subcommand {
     @Mixin

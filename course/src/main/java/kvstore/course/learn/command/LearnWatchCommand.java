@@ -9,6 +9,7 @@ import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
+import kvstore.course.launch.NodeTable;
 import kvstore.course.learn.Week;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "It prints a table at each change, until Ctrl-C or until no node runs."})
 @Uses(DATA)
 final class LearnWatchCommand extends Subcommand {
-    @Parameters(paramLabel = "WEEK", description = "week7, week8 or week9.")
+    @Parameters(paramLabel = "WEEK", description = "One of week7 to week10.")
     String name = "";
 
     LearnWatchCommand(CommandContext context) {
@@ -30,14 +31,14 @@ final class LearnWatchCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Week week = Week.named(name);
-        if (!week.hasNodes() && week != Week.WEEK9) {
-            throw new IllegalArgumentException("only the Raft nodes of weeks 7 to 9 can be watched, not " + week);
+        if (week.compareTo(Week.WEEK7) < 0 || week.compareTo(Week.WEEK10) > 0) {
+            throw new IllegalArgumentException("only the Raft nodes of weeks 7 to 10 can be watched, not " + week);
         }
         Path directory = ProcessArguments.directory(context, week);
-        Deployment.in(week, directory)
+        Deployment nodes = Deployment.in(week, directory)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "there are no nodes in " + directory + "; start them with 'kv learn run " + week + "'"))
-                .watch(context.out());
+                        "there are no nodes in " + directory + "; start them with 'kv learn run " + week + "'"));
+        NodeTable.watch(nodes, context.out());
         return ExitStatus.DONE;
     }
 }

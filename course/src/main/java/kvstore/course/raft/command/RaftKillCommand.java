@@ -32,9 +32,9 @@ final class RaftKillCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         RaftCluster cluster = RaftStartCommand.existing(context);
         String name = node.equals("leader")
-                ? cluster.leader()
+                ? Deployment.of(cluster)
+                        .leaderOf("")
                         .orElseThrow(() -> new IOException("no node leads now; 'kv raft status' says why"))
-                        .name()
                 : node;
         if (Deployment.of(cluster)
                 .stop(List.of(cluster.known(name)), context.environment())

@@ -15,7 +15,6 @@ import kvstore.course.gym.raft.RaftProgram;
 import kvstore.course.launch.Program;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
-import kvstore.simple.server.Commands;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -59,7 +58,7 @@ final class RaftNodeCommand extends Subcommand {
                 RaftStartCommand.program(context)
                         .runHere(RaftNodeMain.class, cluster.directory().toString(), cluster.known(name));
             } else {
-                cluster.run(name, Commands::new);
+                cluster.run(name);
             }
             return ExitStatus.DONE;
         }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
@@ -30,7 +29,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Their files are in ./raft, or in the directory given by --data. Use them with --connect,"
                     + " like a server: they support put, get, delete and scan.",
-            "With --mine, the nodes run your Raft on your engine, also after a restart. Redis clients use each port plus 100.",
+            "With --mine, the nodes run your Raft on your engine, also after a restart.",
+            "Redis clients use each port plus 100.",
             "This cluster is for teaching. For real data, use 'kv cluster start'."
         })
 @Uses({DATA, MINE})
@@ -98,20 +98,18 @@ final class RaftStartCommand extends Subcommand {
             cluster.requireSimpleEngine();
         }
         Deployment.of(cluster).start(List.of(), program, context.environment());
-        List<RaftCluster.Node> nodes = cluster.nodes();
-        String addresses = nodes.stream().map(RaftCluster.Node::address).collect(Collectors.joining(", "));
-        context.out().println(context.flags().style().clusterReady(nodes.size(), addresses));
+        List<String> addresses = Deployment.of(cluster).addresses();
+        context.out().println(context.flags().style().clusterReady(addresses.size(), String.join(", ", addresses)));
         context.out()
                 .println(context.flags()
                         .style()
-                        .hint("Try: ./kv --connect " + nodes.get(0).address()
+                        .hint("Try: ./kv --connect " + addresses.getFirst()
                                 + " put user:1 Alice      ./kv raft status"));
         if (isSimple) {
             context.out()
                     .println(context.flags()
                             .style()
-                            .hint("Or:  redis-cli -p "
-                                    + cluster.ports(nodes.get(0).name()).get(0) + " set user:1 Alice"));
+                            .hint("Or:  redis-cli -p " + cluster.ports("n1").get(1) + " set user:1 Alice"));
         }
         return ExitStatus.DONE;
     }

@@ -3,14 +3,12 @@ package kvstore.course.raft.command;
 import static kvstore.cli.command.FlagGroup.DATA;
 
 import java.io.IOException;
-import java.util.Map;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
-import kvstore.course.raft.node.NodeTable;
-import kvstore.course.raft.node.RaftCluster;
+import kvstore.course.launch.NodeTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,13 +28,13 @@ final class RaftStatusCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        RaftCluster cluster = RaftStartCommand.existing(context);
-        Deployment.reportCrashes(cluster, context.environment());
+        Deployment nodes = Deployment.of(RaftStartCommand.existing(context));
+        nodes.reportCrashes(context.environment());
         if (watch) {
-            Deployment.of(cluster).watch(context.out());
+            NodeTable.watch(nodes, context.out());
             return ExitStatus.DONE;
         }
-        NodeTable table = NodeTable.of(Map.of("", cluster));
+        NodeTable table = NodeTable.of(nodes);
         table.print(context.out());
         return table.allRespond() ? ExitStatus.DONE : ExitStatus.IO_ERROR;
     }

@@ -2,36 +2,22 @@ package kvstore.course.raft.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.admin.cluster.NodePorts;
 import kvstore.cli.command.Engines;
 import kvstore.directory.DataDirectory;
-import kvstore.directory.FileNames;
-import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import kvstore.net.KvServer;
-import kvstore.net.StoreConnection;
-import kvstore.net.v1.Figure;
-import kvstore.net.v1.Request;
-import kvstore.net.v1.Stats;
 import kvstore.raft.Role;
+import kvstore.simple.launch.NodeStatus;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.raft.RaftServer;
-import kvstore.simple.server.Handler;
+import kvstore.simple.server.Commands;
 import kvstore.simple.server.Server;
 import kvstore.simple.server.ServerEngine;
 
@@ -39,63 +25,7 @@ import kvstore.simple.server.ServerEngine;
 public final class RaftCluster {
     public static final String DEFAULT_ENGINE = "map";
 
-    static final String HOST = "127.0.0.1";
-
-    static final String LEADS = "leads";
-    static final String LAST_INDEX = "last_index";
-    static final String TERM = "term";
-    static final String COMMITTED = "committed";
-
-    private static final Disk DISK = RealDisk.instance();
-
-    private static final long ANSWER_SECONDS = 2;
-
-    /**
-     * The current status of a node.
-     *
-     * @param pid the process ID; empty if the node is not running
-     * @param stats the statistics that the node reports; empty if it does not respond
-     */
-    public record Node(String name, String address, OptionalLong pid, List<Figure> stats) {
-        public Node {
-            stats = List.copyOf(stats);
-        }
-
-        /** Whether the node believes that it is the leader. */
-        public boolean leads() {
-            return stat(LEADS) == 1;
-        }
-
-        /** The node's role; a follower if it does not respond. */
-        public Role role() {
-            return Stream.of(Role.values())
-                    .filter(role -> stat(nameOf(role)) == 1)
-                    .findFirst()
-                    .orElse(Role.FOLLOWER);
-        }
-
-        /** The index of the last entry in the node's log, including those that a snapshot has replaced. */
-        public long lastIndex() {
-            return stat(LAST_INDEX);
-        }
-
-        /** The node's current term. */
-        public long term() {
-            return stat(TERM);
-        }
-
-        /** The node's commit index. */
-        public long committed() {
-            return stat(COMMITTED);
-        }
-
-        private long stat(String name) {
-            return stats.stream()
-                    .filter(stat -> stat.getName().equals(name))
-                    .mapToLong(Figure::getValue)
-                    .sum();
-        }
-    }
+    public static final String HOST = "127.0.0.1";
 
     private final Path directory;
     private final ClusterFile file;
@@ -106,7 +36,7 @@ public final class RaftCluster {
     }
 
     /** Returns the name of a role, which is also the statistic that a node in that role reports. */
-    static String nameOf(Role role) {
+    public static String nameOf(Role role) {
         return role.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -118,18 +48,16 @@ public final class RaftCluster {
     }
 
     /**
-     * Creates the files of a new cluster. Only nodes on the simple engine have a Redis port.
+     * Creates the files of a new cluster.
      *
      * @param firstPort the first of the consecutive client ports
      */
     public static RaftCluster create(Path directory, int nodes, int firstPort, String engine) throws IOException {
         ClusterFile.requireEmpty(directory);
         NodePorts.requireFor(nodes, firstPort);
-        if (engine.equals(NodeFiles.SIMPLE_ENGINE)) {
-            NodePorts.require(
-                    IntStream.range(firstPort, firstPort + nodes).map(port -> port + ClusterFile.REDIS_PORT_DISTANCE),
-                    "--port");
-        }
+        NodePorts.require(
+                IntStream.range(firstPort, firstPort + nodes).map(port -> port + ClusterFile.REDIS_PORT_DISTANCE),
+                "--port");
         return new RaftCluster(directory, ClusterFile.create(directory, nodes, firstPort, Engines.named(engine)));
     }
 
@@ -141,15 +69,13 @@ public final class RaftCluster {
         return file.names();
     }
 
-    /** Returns a node's ports: for Redis clients if it has one, for {@code kv --connect}, and for its peers. */
-    public List<Integer> ports(String name) throws IOException {
-        return usesSimpleEngine()
-                ? List.of(file.redisPort(name), file.clientPort(name), file.peerPort(name))
-                : List.of(file.clientPort(name), file.peerPort(name));
+    /** Returns a node's ports: for {@code kv --connect}, for Redis clients, and for its peers. */
+    public List<Integer> ports(String name) {
+        return List.of(file.clientPort(name), file.redisPort(name), file.peerPort(name));
     }
 
     private String engineOf(String name) throws IOException {
-        return DataDirectory.engineOf(directory.resolve(name).resolve(NodeFiles.LOG), DISK)
+        return DataDirectory.engineOf(directory.resolve(name).resolve(NodeFiles.LOG), RealDisk.instance())
                 .orElse(DEFAULT_ENGINE);
     }
 
@@ -170,48 +96,15 @@ public final class RaftCluster {
         }
     }
 
-    /** Returns the leader with the highest term, if a running node is a leader. */
-    public Optional<Node> leader() throws IOException, InterruptedException {
-        return nodes().stream().filter(Node::leads).max(Comparator.comparingLong(Node::term));
-    }
-
-    /** All nodes, in the order of their names. */
-    public List<Node> nodes() throws IOException, InterruptedException {
-        List<Node> nodes = new ArrayList<>();
-        for (String name : file.names()) {
-            String address = HOST + ":" + file.clientPort(name);
-            OptionalLong pid = pid(name);
-            nodes.add(new Node(name, address, pid, pid.isEmpty() ? List.of() : stats(address)));
-        }
-        return nodes;
-    }
-
-    private OptionalLong pid(String name) throws IOException {
-        return DISK.lockedBy(directory.resolve(name).resolve(NodeFiles.LOG).resolve(FileNames.LOCK));
-    }
-
-    private static List<Figure> stats(String address) throws InterruptedException {
-        try (StoreConnection node = StoreConnection.open(address)) {
-            Request question =
-                    Request.newBuilder().setStats(Stats.getDefaultInstance()).build();
-            return node.ask(question)
-                    .get(ANSWER_SECONDS, TimeUnit.SECONDS)
-                    .getFigures()
-                    .getFiguresList();
-        } catch (ExecutionException | TimeoutException silent) {
-            return List.of();
-        }
-    }
-
-    /** Runs a node with the given state machine in this process, until it is killed. */
+    /** Runs a node in this process, until it is killed. */
     @SuppressWarnings("try") // the servers are never referenced in the try body
-    public void run(String name, Function<KeyValueStore, Handler> commands) throws IOException, InterruptedException {
+    public void run(String name) throws IOException, InterruptedException {
         String engine = engineOf(known(name));
         StorageEngine storage = engine.equals(NodeFiles.SIMPLE_ENGINE) ? new ServerEngine() : Engines.named(engine);
-        try (RaftServer node = new RaftServer(directory, name, storage, commands)) {
+        try (RaftServer node = new RaftServer(directory, name, storage, Commands::new)) {
             RaftService service = new RaftService(file, node.state(), node.thread());
             try (KvServer grpc = KvServer.start(service, HOST, file.clientPort(name));
-                    Server redis = engine.equals(NodeFiles.SIMPLE_ENGINE) ? node.listen() : null) {
+                    Server redis = Server.start(file.redisPort(name), NodeStatus.addedTo(node))) {
                 node.run(System.err::println, service::answer);
             }
         }

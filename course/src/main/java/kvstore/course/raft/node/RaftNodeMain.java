@@ -2,7 +2,6 @@ package kvstore.course.raft.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import kvstore.simple.server.Commands;
 
 /** The process of a cluster's node. It does not use the command line parser, so that its exceptions stay uncaught. */
 public final class RaftNodeMain {
@@ -10,6 +9,6 @@ public final class RaftNodeMain {
 
     /** Takes the cluster's directory and the node's name. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        RaftCluster.in(Path.of(args[0])).orElseThrow().run(args[1], Commands::new);
+        RaftCluster.in(Path.of(args[0])).orElseThrow().run(args[1]);
     }
 }

@@ -189,11 +189,11 @@ final class RaftService implements StoreService {
 
     private StoreStats stats(Status status) {
         return StoreStats.of(state.stats().value("memtable_size").orElse(0), 0)
-                .with(RaftCluster.LEADS, status.role() == Role.LEADER ? 1 : 0, "")
+                .with("leads", status.role() == Role.LEADER ? 1 : 0, "")
                 .with(RaftCluster.nameOf(status.role()), 1, "")
-                .with(RaftCluster.LAST_INDEX, status.log().lastIndex(), "entries")
-                .with(RaftCluster.TERM, status.term(), "")
-                .with(RaftCluster.COMMITTED, status.commit(), "entries");
+                .with("last_index", status.log().lastIndex(), "entries")
+                .with("term", status.term(), "")
+                .with("committed", status.commit(), "entries");
     }
 
     /** Returns a linearizable snapshot for scans. */

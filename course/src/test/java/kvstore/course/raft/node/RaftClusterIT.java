@@ -11,17 +11,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.cli.Run;
+import kvstore.course.launch.Deployment;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import kvstore.simple.raft.ClusterFile;
-import kvstore.simple.server.Commands;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -61,15 +60,10 @@ class RaftClusterIT {
     void acknowledgedWritesSurviveTheEndOfTheLeaderAndThenOfAllNodes() throws Exception {
         RaftCluster cluster = create(3);
         raft("start");
-        String addresses =
-                cluster.nodes().stream().map(RaftCluster.Node::address).collect(Collectors.joining(","));
+        Deployment nodes = Deployment.of(cluster);
+        String addresses = String.join(",", nodes.addresses());
         put(addresses, "a");
-        raft(
-                "kill",
-                Eventually.present(() -> cluster.nodes().stream()
-                                .filter(RaftCluster.Node::leads)
-                                .findFirst())
-                        .name());
+        raft("kill", Eventually.present(() -> nodes.leaderOf("")));
         put(addresses, "b");
         raft("stop");
 
@@ -108,7 +102,8 @@ class RaftClusterIT {
         RaftCluster cluster = create(1);
         raft("start");
 
-        try (KvClient client = KvClient.connect(cluster.nodes().get(0).address())) {
+        try (KvClient client =
+                KvClient.connect(Deployment.of(cluster).addresses().getFirst())) {
             assertThatThrownBy(() -> client.put("a".getBytes(UTF_8), "1".getBytes(UTF_8), Duration.ofHours(1)))
                     .isInstanceOf(UnsupportedOperationException.class);
         }
@@ -119,7 +114,7 @@ class RaftClusterIT {
         RaftCluster cluster = create(1);
         Files.move(directory().resolve("n1/log"), temporary.resolve("lost"));
 
-        assertThatThrownBy(() -> cluster.run("n1", Commands::new))
+        assertThatThrownBy(() -> cluster.run("n1"))
                 .isInstanceOf(CorruptionException.class)
                 .hasMessageContaining("no such file");
     }
