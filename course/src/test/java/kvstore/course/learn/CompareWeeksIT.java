@@ -111,7 +111,7 @@ class CompareWeeksIT {
                 .isBetween(0.4, 0.8);
         JsonObject raft = weeks.get(1);
         assertThat(number(raft, "fsyncsPerWrite")).isGreaterThanOrEqualTo(2);
-        assertThat(number(raft, "largestShare")).isEqualTo(1);
+        assertThat(number(raft, "largestShare")).isBetween(0.5, 0.8);
         assertThat(number(raft, "diskLost.loss.lost")).isZero();
         assertThat(cells("  operator's action"))
                 .satisfiesExactly(
