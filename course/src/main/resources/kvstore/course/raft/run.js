@@ -54,7 +54,7 @@ function drawnMessage(frame, index) {
   group.append(svg("path", {class: "arrow" + (frame.lost ? " lost" : ""),
     d: `M${from} ${middle - 8}L${end} ${middle + 6}m${tip} -5l${-tip} 5l${tip} 2`}));
   group.append(svg("text", {x: (from + end) / 2, y: middle - 6, "text-anchor": "middle", class: "dim"},
-    frame.label + (frame.lost ? ", lost" : "")));
+    frame.label + (frame.details ? ", " + frame.details : "") + (frame.lost ? ", lost" : "")));
   return group;
 }
 

@@ -33,7 +33,7 @@ final class FailureReport {
         Shrinker shrinker = new Shrinker(played, () -> System.nanoTime() - start > SHRINK_NANOS);
         shrinker.shrink();
         Failure failure = shrinker.smallest().failure().orElseThrow();
-        RunTrace trace = TraceRecorder.traceWithOldTerms(shrinker.smallest().taken());
+        RunTrace trace = TraceRecorder.trace(shrinker.smallest());
         return failure.check() + " broken: " + failure.text() + "\nExpected: "
                 + failure.check().sentence() + ".\n" + drawn(trace, trace.frames());
     }
@@ -45,10 +45,10 @@ final class FailureReport {
      * @param waitStart the number of steps before the scenario began to wait for the outcome
      */
     static String ofExpectation(String expectation, Run run, int waitStart) {
-        int firstOfWait = TraceRecorder.trace(new Run(run.setup(), run.steps().subList(0, waitStart)))
+        int firstOfWait = TraceRecorder.trace(new Run(run.setup(), run.steps().subList(0, waitStart)), false)
                 .frames()
                 .size();
-        RunTrace trace = TraceRecorder.traceWithOldTerms(run);
+        RunTrace trace = TraceRecorder.trace(run, true);
         List<Frame> frames = trace.frames();
         List<Frame> shown = new ArrayList<>(frames.subList(0, 1));
         int waitRows = 0;

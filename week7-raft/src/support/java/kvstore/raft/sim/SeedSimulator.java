@@ -66,7 +66,7 @@ public final class SeedSimulator implements Simulator {
                 profile.name().toLowerCase(Locale.ROOT),
                 run.steps().size(),
                 done);
-        return findings(stats, checksum, Optional.of(found), Optional.of(TraceRecorder.trace(smallest.taken())));
+        return findings(stats, checksum, Optional.of(found), Optional.of(TraceRecorder.trace(smallest)));
     }
 
     private static FoundViolation found(Played played, long seed, String profile, int stepsBefore, boolean shrunk) {
@@ -104,7 +104,7 @@ public final class SeedSimulator implements Simulator {
         stats.add(played.world().stats());
         int steps = played.taken().steps().size();
         Optional<FoundViolation> found = played.failure().map(failure -> found(played, 0, "", steps, false));
-        return findings(stats, played.world().checksum(), found, Optional.of(TraceRecorder.trace(played.taken())));
+        return findings(stats, played.world().checksum(), found, Optional.of(TraceRecorder.trace(played)));
     }
 
     @Override
@@ -140,6 +140,6 @@ public final class SeedSimulator implements Simulator {
         String outcome = played.failure()
                 .map(failure -> failure.check() + ": " + failure.text())
                 .orElse("");
-        return new Variant(step + 1, difference, outcome, TraceRecorder.trace(played.taken()));
+        return new Variant(step + 1, difference, outcome, TraceRecorder.trace(played));
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.raft.Effect;
 import kvstore.raft.Entry;
 import kvstore.raft.Log;
@@ -14,6 +15,7 @@ import kvstore.raft.Rule;
 import kvstore.raft.Snapshot;
 import kvstore.raft.Status;
 import kvstore.raft.Stored;
+import kvstore.raft.sim.Replayer.Played;
 import kvstore.raft.sim.Step.Deliver;
 import kvstore.raft.trace.RunTrace;
 import kvstore.raft.trace.RunTrace.Box;
@@ -23,28 +25,25 @@ import kvstore.raft.trace.RunTrace.Node;
 /** Replays a run and records a trace with one frame per step. */
 final class TraceRecorder {
     private final SimulatedCluster world;
-    private final boolean namesOldTerms;
+    private final boolean hasDetails;
     private final Set<Rule> rules = EnumSet.noneOf(Rule.class);
     private final List<Frame> frames = new ArrayList<>();
 
-    private TraceRecorder(SimulatedCluster world, boolean namesOldTerms) {
+    private TraceRecorder(SimulatedCluster world, boolean hasDetails) {
         this.world = world;
-        this.namesOldTerms = namesOldTerms;
+        this.hasDetails = hasDetails;
     }
 
-    static RunTrace trace(Run run) {
-        return trace(run, false);
+    /** Traces a run, with the details of its messages if it has failed. */
+    static RunTrace trace(Played played) {
+        return trace(played.taken(), played.failure().isPresent());
     }
 
-    /** Also names the term of each outdated message, whose refusal would otherwise look like a mistake. */
-    static RunTrace traceWithOldTerms(Run run) {
-        return trace(run, true);
-    }
-
-    private static RunTrace trace(Run run, boolean namesOldTerms) {
-        TraceRecorder recorder = new TraceRecorder(new SimulatedCluster(run.setup()), namesOldTerms);
+    /** @param hasDetails whether to fill in {@link Frame#details} */
+    static RunTrace trace(Run run, boolean hasDetails) {
+        TraceRecorder recorder = new TraceRecorder(new SimulatedCluster(run.setup()), hasDetails);
         recorder.world.watch(recorder::note);
-        recorder.take("", "", "", "", false);
+        recorder.take("", "", "");
         for (Step step : run.steps()) {
             recorder.take(step);
         }
@@ -65,13 +64,13 @@ final class TraceRecorder {
                 world.step(step);
                 String stay = nodes.size() == 1 ? " stays down" : " stay down";
                 String down = nodes.isEmpty() ? "" : ", but " + String.join(" ", nodes) + stay;
-                take(text, "", "", "all faults end" + down, false);
+                take(text, "", "all faults end" + down);
             }
             default -> { // any other step is drawn as its text
                 if (world.step(step)) {
                     String node = text.replaceFirst("^c\\d .* at (n\\d)$", "$1").replaceFirst("^(n\\d) .*$", "$1");
                     boolean one = node.length() == 2;
-                    take(text, "", one ? node : "", one ? text.replaceFirst("^n\\d | at n\\d$", "") : text, false);
+                    take(text, one ? node : "", one ? text.replaceFirst("^n\\d | at n\\d$", "") : text);
                 }
             }
         }
@@ -82,21 +81,40 @@ final class TraceRecorder {
         if (place >= 0) {
             Message message =
                     world.network().inFlight(deliver.from(), deliver.to()).get(place).message;
-            Status receiver = world.host(deliver.to()).status();
-            boolean isOld = namesOldTerms && receiver != null && message.term() < receiver.term();
-            String label = label(message) + (isOld ? ", sent in t" + message.term() : "");
+            String details = hasDetails ? details(message, deliver.to()) : "";
             world.step(deliver);
-            take(text, deliver.from(), deliver.to(), label, deliver.fate() == Step.Fate.LOST);
+            take(text, deliver.from(), deliver.to(), label(message), details, deliver.fate() == Step.Fate.LOST);
         }
     }
 
-    private void take(String step, String from, String to, String label, boolean lost) {
+    /** Names the term of an outdated message, whose refusal would otherwise look like a mistake. */
+    private String details(Message message, String to) {
+        Status receiver = world.host(to).status();
+        boolean isOld = receiver != null && message.term() < receiver.term();
+        return Stream.of(indexes(message), isOld ? "sent in t" + message.term() : "")
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the previous index and the commit index of an AppendEntries, and nothing for other messages. */
+    static String indexes(Message message) {
+        return message instanceof Message.Append append
+                ? "previous " + append.previousIndex() + ", commit " + append.commit()
+                : "";
+    }
+
+    private void take(String step, String node, String label) {
+        take(step, "", node, label, "", false);
+    }
+
+    private void take(String step, String from, String to, String label, String details, boolean lost) {
         List<Node> nodes = world.hosts().stream().map(TraceRecorder::node).toList();
         frames.add(new Frame(
                 step,
                 from,
                 to,
                 label,
+                details,
                 lost,
                 nodes,
                 rules.stream().map(Rule::toString).toList()));
@@ -129,7 +147,7 @@ final class TraceRecorder {
     }
 
     /** Names a message as the paper does. A narrow diagram omits the part up to the colon. */
-    private static String label(Message message) {
+    static String label(Message message) {
         return switch (message) {
             case Message.Vote vote -> vote.pre() ? "PreVote" : "RequestVote";
             case Message.Voted voted -> voted.granted() ? "granted" : "denied";

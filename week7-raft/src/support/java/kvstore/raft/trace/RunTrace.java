@@ -20,11 +20,20 @@ public record RunTrace(String run, List<String> nodes, List<Frame> frames) {
      * @param from the sender if the step delivers or drops a message, otherwise empty
      * @param to the receiver or the acting node; empty if the step involves several nodes
      * @param label a summary of the message, or of what happened to the node
+     * @param details the message's previous index and commit index, and its term if that is outdated; only in the trace of
+     *     a failure
      * @param lost whether the message was dropped
      * @param rules the rules applied in this step
      */
     public record Frame(
-            String step, String from, String to, String label, boolean lost, List<Node> nodes, List<String> rules) {
+            String step,
+            String from,
+            String to,
+            String label,
+            String details,
+            boolean lost,
+            List<Node> nodes,
+            List<String> rules) {
         public Frame {
             nodes = List.copyOf(nodes);
             rules = List.copyOf(rules);

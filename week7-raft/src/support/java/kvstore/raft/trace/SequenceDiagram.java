@@ -72,13 +72,15 @@ public final class SequenceDiagram {
             arrow(line, frame, change);
         }
         String row = line.finish();
-        return row.contains(change) ? row : row + below(frame.to(), change);
+        return row
+                + (frame.details().isEmpty() ? "" : below(frame.from(), "  " + frame.details()))
+                + (row.contains(change) ? "" : below(frame.to(), change));
     }
 
-    /** Shows a state change that does not fit into its row, because it may be the one that a check has rejected. */
-    private String below(String node, String change) {
+    /** Continues a row with text that does not fit into it, and that may explain why a check has failed. */
+    private String below(String node, String text) {
         Line line = new Line();
-        line.put(Math.min(column(node), WIDTH - change.length()), change);
+        line.put(Math.min(column(node), WIDTH - text.length()), text);
         return line.finish();
     }
 

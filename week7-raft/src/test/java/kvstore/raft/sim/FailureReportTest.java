@@ -2,6 +2,7 @@ package kvstore.raft.sim;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import kvstore.raft.sim.Step.Fate;
 import org.junit.jupiter.api.Test;
 
@@ -18,5 +19,16 @@ class FailureReportTest {
                 }))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("sent in t1");
+    }
+
+    @Test
+    void diagramShowsThePreviousIndexAndTheCommitIndexOfAnAppend() {
+        Scenario cluster = new Scenario(null, "nodes n1 n2 n3 n4 n5", "timeouts 1");
+        String leader = cluster.awaitLeader(List.of("n1", "n2", "n3", "n4", "n5"));
+        cluster.request("c1 put x=1", leader);
+        cluster.request("c1 put x=2", leader);
+
+        assertThatThrownBy(() -> cluster.await("the impossible", () -> false))
+                .hasMessageContaining("previous 2, commit 1");
     }
 }
