@@ -50,8 +50,10 @@ public final class CompactCommand extends Subcommand {
                                 + "' does not compact; leveled does, and 'kv upgrade' converts an lsm store to leveled",
                         e);
             }
-            context.note("kv: " + ByteSize.rounded(before) + " of tables before, " + ByteSize.rounded(tableBytes(store))
-                    + " now");
+            if (store.stats().value("table_size").isPresent()) { // a student's own engine may report no sizes
+                context.note("kv: " + ByteSize.rounded(before) + " of tables before, "
+                        + ByteSize.rounded(tableBytes(store)) + " now");
+            }
         }
         return ExitStatus.DONE;
     }
