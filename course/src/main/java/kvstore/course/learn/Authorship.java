@@ -51,6 +51,23 @@ final class Authorship {
         return event.word().equals(latest(copy).get(task.exercise()));
     }
 
+    /** Records that a design has passed, and with which stages, because a later version may add some. */
+    static void recordPass(WorkingCopy copy, Task design) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (Task stage : design.stages()) {
+            if (!hasPassed(copy, stage)) {
+                lines.append(stage.name() + " " + Event.PASSED.word() + "\n");
+            }
+        }
+        copy.files().append(FILE, lines.toString());
+        record(copy, design, Event.PASSED);
+    }
+
+    /** Returns whether a stage was part of a recorded pass. Versions up to 0.9 recorded no stages. */
+    static boolean hasPassed(WorkingCopy copy, Task stage) throws IOException {
+        return latest(copy).containsKey(stage.name());
+    }
+
     private static String line(Task task, Event event) {
         return task.exercise() + " " + event.word() + "\n";
     }

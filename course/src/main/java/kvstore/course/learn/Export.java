@@ -192,6 +192,13 @@ public final class Export {
 
             Set<String> blocked = new TreeSet<>();
             weeks.forEach(week -> week.blockedTests(weeks).forEach(test -> blocked.add(ExportSources.fileOf(test))));
+            for (OwnDesign design : designs) {
+                for (Task stage : design.newStages()) {
+                    stage.tests().forEach(test -> blocked.add(ExportSources.fileOf(test)));
+                    notes.accept(
+                            "Note: " + stage.name() + " has not passed yet, so its tests are excluded in pom.xml.");
+                }
+            }
             String pom = ExportProject.pom(root, code, main, blocked);
             if (pom.contains("protobuf-maven-plugin")) {
                 files.put(

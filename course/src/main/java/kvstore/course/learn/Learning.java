@@ -161,7 +161,7 @@ public final class Learning {
         if (!task.name().equals(task.exercise())) {
             return List.of("Now run all stages together: ./kv learn check " + week + " " + task.exercise());
         }
-        Authorship.record(copy, task, Authorship.Event.PASSED);
+        Authorship.recordPass(copy, task);
         return OwnDesign.afterPassing(week, task);
     }
 

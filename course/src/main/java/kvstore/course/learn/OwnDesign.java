@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -14,6 +15,10 @@ import java.util.TreeMap;
  * {@link java.util.ServiceLoader} provider. The repository registers no provider, and so always runs the guided code.
  */
 record OwnDesign(Week week, Task task, WorkingCopy copy) {
+    /** A design that passed in version 0.9 still counts as its week without these stages. Their test classes are separate. */
+    private static final Set<String> STAGES_AFTER_09 = Set.of(
+            "own-leveled/sessions", "own-leveled/full", "own-raft/timers", "own-raft/snapshots", "own-raft/cost");
+
     /** Returns the design in a copy, once its stub is gone. The commands of its own week then run it. */
     static Optional<OwnDesign> writtenIn(Exercises exercises, WorkingCopy copy) throws IOException {
         Optional<Task> task = exercises.ownTask();
@@ -84,6 +89,17 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
             default -> {}
         }
         return lines;
+    }
+
+    /** Returns the stages that were added after the design passed. */
+    List<Task> newStages() throws IOException {
+        List<Task> stages = new ArrayList<>();
+        for (Task stage : task.stages()) {
+            if (STAGES_AFTER_09.contains(stage.name()) && !Authorship.hasPassed(copy, stage)) {
+                stages.add(stage);
+            }
+        }
+        return stages;
     }
 
     /** Whether all stages have passed since it was a stub. Later weeks and the export wait for that. */

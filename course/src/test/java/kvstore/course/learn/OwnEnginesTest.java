@@ -3,14 +3,11 @@ package kvstore.course.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import kvstore.course.learn.WrongBodyHarness.Stage;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
@@ -25,8 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @LongTest
 class OwnEnginesTest {
-    private static final String SECOND_SOLUTIONS = "course/src/test/resources/kvstore/course/learn/own";
-
     /** The guided exercises' planted bugs that the tests of the contract do not notice. */
     private static final Set<String> UNNOTICED = Set.of(
             // These keep the contract.
@@ -51,17 +46,16 @@ class OwnEnginesTest {
     void secondSolutionPassesAndItsPlantedBugsFail(Week week) throws IOException {
         Exercises exercises = Exercises.of(week, StarterHarness.root());
         Task own = exercises.ownTask().orElseThrow();
-        List<Solution> second = secondSolution(own);
+        SecondSolution second = SecondSolution.of(week, own);
         List<WrongBody> bugs = WrongBodyFile.of(week, own);
         assertThat(bugs).as("planted bugs of %s", own.name()).isNotEmpty();
         SoftAssertions softly = new SoftAssertions();
         try (WrongBodyHarness harness = new WrongBodyHarness(exercises, directory)) {
-            WrongBody correct = new WrongBody("the second solution", "", Map.of(), List.of());
-            assertThat(harness.red(compiled(harness, correct, second), own.tests()))
+            assertThat(harness.red(second.compiled(harness, SecondSolution.CORRECT), own.tests()))
                     .as("failed tests of the second solution")
                     .isEmpty();
             for (WrongBody bug : Sample.oneIn(6, bugs)) {
-                softly.assertThat(harness.red(compiled(harness, bug, second), List.of(bug.foundBy())))
+                softly.assertThat(harness.red(second.compiled(harness, bug), List.of(bug.foundBy())))
                         .as("failed tests where '%s'", bug.what())
                         .containsExactly(bug.foundBy());
             }
@@ -105,29 +99,5 @@ class OwnEnginesTest {
             }
         }
         return false;
-    }
-
-    /** Returns the files of a task's second solution, including those that both solutions share. */
-    private static List<Solution> secondSolution(Task task) throws IOException {
-        Path shared = StarterHarness.root().resolve(SECOND_SOLUTIONS);
-        List<Solution> files = new ArrayList<>();
-        for (Path folder : List.of(shared, shared.resolve(task.name()))) {
-            try (Stream<Path> listed = Files.list(folder)) {
-                for (Path file : listed.filter(Files::isRegularFile).sorted().toList()) {
-                    files.add(new Solution(String.valueOf(file.getFileName()), 1, Files.readAllLines(file)));
-                }
-            }
-        }
-        return files;
-    }
-
-    private static List<Path> compiled(WrongBodyHarness harness, WrongBody changes, List<Solution> files)
-            throws IOException {
-        List<List<String>> changed = changes.of(files);
-        Map<String, List<String>> texts = new LinkedHashMap<>();
-        for (int i = 0; i < files.size(); i++) {
-            texts.put(files.get(i).file(), changed.get(i));
-        }
-        return harness.withFiles(changes.what(), texts);
     }
 }

@@ -169,14 +169,14 @@ class ReleasedCopyTest {
         assertCompiles(Week.WEEK3);
     }
 
-    /** Version 0.8 asked for no compaction, so its LSM tree is checked by stage. */
+    /** Version 0.8 asked for no compaction and no snapshots, so its LSM tree and its node are checked by stage. */
     @ParameterizedTest
     @CsvSource({
         "WEEK1, own-map",
         "WEEK2, own-lsm/reopen",
         "WEEK2, own-lsm/bounds",
         "WEEK2, own-lsm/crash",
-        "WEEK7, own-raft"
+        "WEEK7, own-raft/random"
     })
     @LongTest
     void ownDesignOfVersion08IsUnchangedAndPasses(Week week, String task) throws IOException {

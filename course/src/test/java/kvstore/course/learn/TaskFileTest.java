@@ -7,14 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import kvstore.lab.Promise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TaskFileTest {
-    private static final Set<String> WITHOUT_HINTS = Set.of("own-raft", "own-leveled");
 
     private static final List<String> ONE = List.of(
             "task one",
@@ -78,7 +76,6 @@ class TaskFileTest {
     void hardTasksHaveTwoOrThreeHintsOfTheirOwn(Week week) throws IOException {
         List<Task> hard = TaskFile.of(week).stream()
                 .filter(task -> task.track() == Track.OWN || task.name().matches(".*-budget|snapshot|project"))
-                .filter(task -> !WITHOUT_HINTS.contains(task.name()))
                 .flatMap(task -> task.parts().stream())
                 .toList();
 

@@ -17,15 +17,21 @@ class WrongBodyFileTest {
         Exercises exercises = Exercises.of(week, StarterHarness.root());
 
         for (Task task : exercises.tasks()) {
-            if (task.track() == Track.OWN) {
-                continue; // these change the second solution, in OwnEnginesTest
-            }
-            var reference = exercises.solution(task);
+            var reference =
+                    task.track() == Track.OWN ? SecondSolution.of(week, task).files() : exercises.solution(task);
             assertThat(WrongBodyFile.of(week, task))
                     .as("wrong solutions of %s", task.name())
                     .allSatisfy(wrong -> assertThat(wrong.of(reference))
                             .isNotEqualTo(
                                     reference.stream().map(Solution::lines).toList()));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WEEK1", "WEEK2", "WEEK3", "WEEK7"})
+    void everyTestOfAnOwnDesignHasAWrongSolution(Week week) throws IOException {
+        Task own = Exercises.of(week, StarterHarness.root()).ownTask().orElseThrow();
+
+        assertThat(WrongBodyFile.of(week, own)).map(WrongBody::foundBy).hasSameElementsAs(own.tests());
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import kvstore.Durability;
 import kvstore.io.Disk;
 import kvstore.simple.EntryIterator;
@@ -53,6 +54,11 @@ public final class GuidedStore implements SimpleStore {
     @Override
     public void flush() throws IOException {
         store().flush();
+    }
+
+    @Override
+    public Optional<Change> fullCompaction() {
+        return store().fullCompaction();
     }
 
     private ManagedStore store() {

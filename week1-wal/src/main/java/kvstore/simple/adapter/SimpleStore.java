@@ -29,7 +29,7 @@ public interface SimpleStore extends Closeable {
     /** Makes the data in memory durable, and shortens the log. */
     void flush() throws IOException;
 
-    /** Returns the action that compacts all tables, or empty if the engine does not compact. */
+    /** Returns the action that compacts all tables after a flush, or empty if the engine does not compact. */
     default Optional<Change> fullCompaction() {
         return Optional.empty();
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the bounds of docs/week3/own-leveled.md by counts at the disk, like {@link StoreBounds}. An instance runs one check. */
 public final class CompactionBounds {
     private static final int WRITES_PER_SCAN = 101;
+    private static final int SESSIONS = 200;
 
     private final StoreCreator creator;
     private final long seed;
@@ -52,6 +53,60 @@ public final class CompactionBounds {
             }
             requireContents(store);
         }
+    }
+
+    /** Checks that short sessions, such as one {@code kv put} each, leave neither more files nor a longer log. */
+    public void checkSpaceAcrossSessions() throws IOException {
+        byte[] key = noise(10);
+        history.add("sessions of recover(), at most one put of the same key, and close()");
+        int session = 0;
+        for (int valueBytes : new int[] {10, 1000, 0}) {
+            history.add(SESSIONS + (valueBytes == 0 ? " without a put" : " with a value of " + valueBytes + " B"));
+            for (int i = 0; i < SESSIONS; i++) {
+                try (SimpleStore store = creator.create(meter, Fixtures.DATA, WriteWorkload.MEMTABLE_BYTES)) {
+                    store.recover();
+                    requireContents(store);
+                    if (valueBytes > 0) {
+                        write(store, List.of(new KeyValue(key, noise(valueBytes))));
+                    }
+                }
+                session++;
+                requireAtMost(
+                        "files after session " + session,
+                        disk.list(Fixtures.DATA).size(),
+                        40);
+                requireAtMost("bytes in files after session " + session, (double) disk.usedBytes(), 128 << 10);
+            }
+        }
+    }
+
+    /** Checks that a full compaction frees overwritten values, deleted ones, and with long keys also the tombstones. */
+    public void checkSpaceAfterFullCompaction() throws IOException {
+        try (SimpleStore store = open(WriteWorkload.MEMTABLE_BYTES)) {
+            for (int keyBytes : new int[] {16, 400}) {
+                List<KeyValue> entries = fill(store, 250, keyBytes, 1000 - keyBytes);
+                compact(store);
+                history.add("five of them get an empty value, and all but ten others are deleted");
+                for (int i = 10; i < entries.size(); i++) {
+                    write(store, List.of(new KeyValue(entries.get(i).key(), i < 15 ? Bytes.EMPTY : null)));
+                }
+                compact(store);
+            }
+        }
+    }
+
+    private void compact(SimpleStore store) throws IOException {
+        store.flush();
+        fullCompactionOf(store).run();
+        history.add("flush(), and the full compaction");
+        long liveBytes = live.values().stream().mapToLong(KeyValue::size).sum();
+        requireAtMost("bytes in files", (double) disk.usedBytes(), 2.0 * liveBytes + (16 << 10));
+        requireContents(store);
+    }
+
+    static SimpleStore.Change fullCompactionOf(SimpleStore store) {
+        return store.fullCompaction()
+                .orElseThrow(() -> new AssertionError("fullCompaction() is empty, so COMPACT fails; override it"));
     }
 
     /** Runs a workload of the write budget, and checks its scans. Without them, the best design would never merge. */
@@ -171,7 +226,7 @@ public final class CompactionBounds {
 
     private void requireAtMost(String what, double actual, double limit) {
         if (actual > limit) {
-            String number = limit < 100 ? "%.2f" : "%,.0f";
+            String number = limit < 20 ? "%.2f" : "%,.0f";
             throw failure(what
                     + String.format(Locale.ROOT, ": " + number + ", but the contract allows " + number, actual, limit));
         }

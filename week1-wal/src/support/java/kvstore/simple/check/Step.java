@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,19 +26,20 @@ record Step(Kind kind, int number, List<KeyValue> batch, boolean sync) {
     enum Kind {
         WRITE,
         FLUSH,
+        COMPACT,
         REOPEN
     }
 
     /**
-     * Parses steps that are separated by commas: {@code flush}, {@code reopen}, or a batch. The batch {@code a -b!} puts
+     * Parses steps that are separated by commas: {@code flush}, {@code compact}, {@code reopen}, or a batch. The batch {@code a -b!} puts
      * {@code a}, deletes {@code b}, and sets {@code sync}.
      */
     static List<Step> parse(String script, int firstNumber, int maxValueBytes, Random random) {
         List<Step> steps = new ArrayList<>();
         for (String text : script.split(", ", -1)) {
             int number = firstNumber + steps.size();
-            if (text.equals("flush") || text.equals("reopen")) {
-                steps.add(of(text.equals("flush") ? Kind.FLUSH : Kind.REOPEN));
+            if (List.of("flush", "compact", "reopen").contains(text)) {
+                steps.add(of(Kind.valueOf(text.toUpperCase(Locale.ROOT))));
                 continue;
             }
             List<KeyValue> batch = new ArrayList<>();

@@ -46,6 +46,10 @@ public final class StoreContract {
     private static final String MERGING_SCRIPT =
             String.join(", ", Collections.nCopies(4, "a b c, flush, a -b!, flush, d -c, flush, -d -a e, flush"));
 
+    /** Full compactions of an empty store, of several runs with tombstones, of one run, and of only deleted keys. */
+    private static final String COMPACTING_SCRIPT =
+            "compact, a b c d e f, flush, -b, flush, a, compact, compact, g!, reopen, -a -c -d -e -f -g, compact, b!";
+
     /** The kinds of crash state that are never sampled away: none, all, names and bytes. */
     private static final int BASIC_STATES = 4;
 
@@ -271,6 +275,14 @@ public final class StoreContract {
     /** Fails a sample of the changes and of the reads of a tree that compacts. */
     public void checkFaultsDuringMerges() throws IOException {
         checkFaults(List.of(Fault.at(1), Fault.at(1).on(OperationKind.READ)), script(MERGING_SCRIPT, 200));
+    }
+
+    /** Checks the reads after each full compaction, and interrupts the compactions with power cuts and disk errors. */
+    public void checkFullCompactions() throws IOException {
+        List<Step> script = script(COMPACTING_SCRIPT, 200);
+        checkModel(script);
+        checkPowerCuts(script, 1200);
+        checkFaults(List.of(Fault.at(1), Fault.at(1).on(OperationKind.READ)), script);
     }
 
     private void checkFaults(List<Fault> kinds) throws IOException {

@@ -124,6 +124,12 @@ final class Trial {
         switch (step.kind()) {
             case WRITE -> write(step);
             case FLUSH -> makeDurable("flush()", store()::flush);
+            case COMPACT -> {
+                makeDurable("flush()", store()::flush);
+                call(
+                        "the full compaction",
+                        () -> CompactionBounds.fullCompactionOf(store()).run());
+            }
             case REOPEN -> {
                 close();
                 open();

@@ -36,6 +36,7 @@ public final class Scenario {
     private final Setup setup;
     private final SimulatedCluster world;
     private final List<Step> steps = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
     private final Map<String, Long> requestCounts = new TreeMap<>();
     private final Map<Request, Result> answers =
             new TreeMap<>(Comparator.comparing(Request::client).thenComparingLong(Request::number));
@@ -50,6 +51,7 @@ public final class Scenario {
         this.setup = RunText.parse(String.join("\n", header)).setup().with(factory);
         this.world = new SimulatedCluster(setup);
         world.watch(effect -> {
+            effects.add(effect);
             if (effect instanceof Effect.Answer answer) {
                 answers.put(answer.request(), answer.result());
             }
@@ -138,7 +140,8 @@ public final class Scenario {
         }
     }
 
-    private void deliverAll() {
+    /** Delivers all messages, and those that they provoke, while no time passes. */
+    public void deliverAll() {
         int start = steps.size();
         for (int before = -1; before < steps.size(); ) {
             before = steps.size();
@@ -237,6 +240,13 @@ public final class Scenario {
         return answers.containsKey(request) && List.of(results).contains(answers.get(request));
     }
 
+    /** Returns the effects of all nodes since the last call, including messages on a link that is cut. */
+    public List<Effect> takeEffects() {
+        List<Effect> taken = List.copyOf(effects);
+        effects.clear();
+        return taken;
+    }
+
     /** Returns the messages sent since the last call. */
     List<Network.Flight> takeSent() {
         return world.network().takeSent();
@@ -255,7 +265,7 @@ public final class Scenario {
     }
 
     /** Starts the stack trace in the test, because {@code kv learn check} shows only its first frames. */
-    private static AssertionError failure(String message) {
+    static AssertionError failure(String message) {
         AssertionError error = new AssertionError(message.stripTrailing());
         error.setStackTrace(Arrays.stream(error.getStackTrace())
                 .filter(frame -> !frame.getClassName().startsWith(Scenario.class.getPackageName()))

@@ -68,6 +68,11 @@ public final class Journal implements Closeable {
         isHealthy = true;
     }
 
+    /** Returns the number of segments that the next checkpoint deletes. */
+    public int finishedSegments() {
+        return finished.size();
+    }
+
     private void begin() throws IOException {
         current = new Segment(current == null ? 0 : current.number() + 1, 0);
         file = disk.create(pathOf(current));

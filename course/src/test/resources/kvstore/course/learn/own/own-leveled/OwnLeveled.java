@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import kvstore.io.Disk;
 import kvstore.own.Frames;
@@ -16,6 +17,9 @@ import kvstore.simple.adapter.SimpleStore;
 
 /** A tiered tree without levels. A flush merges the memtable with the newest runs, and a checkpoint lists all runs. */
 public final class OwnLeveled implements SimpleStore {
+    /** Each process begins a segment of the journal. */
+    private static final int MAX_SEGMENTS = 8;
+
     private final Disk disk;
     private final Path directory;
     private final long limit;
@@ -52,6 +56,9 @@ public final class OwnLeveled implements SimpleStore {
         });
         deleteUnlisted();
         disk.forceDirectory(directory); // the next flush may reuse a deleted name
+        if (journal.finishedSegments() > MAX_SEGMENTS) {
+            flushAndMerge();
+        }
     }
 
     private void advanceTo(List<FilteredRun> listed) {
@@ -86,14 +93,27 @@ public final class OwnLeveled implements SimpleStore {
 
     @Override
     public void flush() throws IOException {
-        if (recent.isEmpty()) {
-            return;
+        if (!recent.isEmpty()) {
+            flushAndMerge();
         }
+    }
+
+    @Override
+    public Optional<Change> fullCompaction() {
+        return Optional.of(() -> replaceNewest(runs.size()));
+    }
+
+    private void flushAndMerge() throws IOException {
         int merged = 0;
         long bytes = recentBytes;
         while (merged < runs.size() && 3 * bytes >= 2 * runs.get(merged).bytes()) {
             bytes += runs.get(merged++).bytes();
         }
+        replaceNewest(merged);
+    }
+
+    /** Replaces the memtable and the newest runs with one run. */
+    private void replaceNewest(int merged) throws IOException {
         EntryIterator entries = scan(Bytes.EMPTY, runs.subList(0, merged));
         FilteredRun output = new FilteredRun(disk, directory, runs.isEmpty() ? 0 : runs.getFirst().number + 1);
         output.write(merged == runs.size() ? live(entries) : entries);
