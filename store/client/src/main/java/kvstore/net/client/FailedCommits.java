@@ -13,7 +13,11 @@ import kvstore.net.v1.Failure.Reason;
 public final class FailedCommits {
     private FailedCommits() {}
 
-    /** @param isReplicated whether the commit may be in a Raft log, although this node's engine has not taken it */
+    /**
+     * Returns the exception to throw.
+     *
+     * @param isReplicated whether the commit may be in a Raft log, although this node's engine has not taken it
+     */
     public static IOException mark(IOException failure, boolean isReplicated) {
         return switch (failure) {
             case ConnectionLostException lost -> lost.sent() ? new Lost(lost) : lost;
