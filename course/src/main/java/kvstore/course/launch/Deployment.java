@@ -25,7 +25,6 @@ import kvstore.directory.CheckedText;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
 import kvstore.raft.Role;
-import kvstore.simple.cluster.Shard;
 import kvstore.simple.launch.NodeStatus;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.server.Command;
@@ -160,12 +159,13 @@ public final class Deployment {
             throw new IllegalArgumentException(
                     "the processes in " + directory + " are running other code; stop them first");
         }
-        if (groups().size() > 1
-                && program.replacesReferenceIn(directory, Shard.class)
+        boolean hasShards = groups().size() > 1;
+        if (hasShards
+                && program.replacesOurShardIn(directory)
                 && processes.stream().anyMatch(LocalProcess::hasRun)) {
             throw new IllegalArgumentException(
                     "the logs in " + directory
-                            + " have the commands of our solution, which yours cannot replay; delete the directory, or choose another with --data");
+                            + " have the commands of our week9, which yours cannot replay; delete the directory, or choose another with --data");
         }
         List<LocalProcess> stopped =
                 selected.stream().filter(process -> !running.contains(process)).toList();
@@ -176,6 +176,9 @@ public final class Deployment {
             process.checkPassword();
         }
         reportCrashes(stopped, environment);
+        if (hasShards) {
+            program.recordShardIn(directory);
+        }
         program.recordIn(directory);
         launch(stopped, program.launcher(environment), environment);
         List<String> leaders = new ArrayList<>();

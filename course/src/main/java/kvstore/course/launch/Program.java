@@ -22,13 +22,17 @@ import org.jspecify.annotations.Nullable;
  * the file {@code MINE}, so that a restart compiles that copy again.
  *
  * @param copy {@code null} for the reference code
+ * @param hasOwnShard whether the state machine of week 9's groups is the student's
  * @param javaOptions further options for the JVMs of a {@link Deployment}
  */
-public record Program(@Nullable Path copy, String classPath, List<String> javaOptions) {
+public record Program(@Nullable Path copy, String classPath, boolean hasOwnShard, List<String> javaOptions) {
     private static final String MINE = "MINE";
 
-    private Program(@Nullable Path copy, String classPath) {
-        this(copy, classPath, List.of());
+    /** Marks a directory in which a copy of week 10 has run on our week 9. */
+    private static final String OUR_SHARD = "OUR_SHARD";
+
+    private Program(Path copy, String classPath, StudentCode code) throws IOException {
+        this(copy.toRealPath(), classPath, code.hasCompiled(Week.WEEK9), List.of());
     }
 
     /**
@@ -48,18 +52,18 @@ public record Program(@Nullable Path copy, String classPath, List<String> javaOp
         }
         StudentCode code = new StudentCode(environment);
         String classPath = requested == null && week.hasNodes() ? code.raftClassPath(copy) : code.classPath(week, copy);
-        return new Program(copy.toRealPath(), classPath);
+        return new Program(copy, classPath, code);
     }
 
     /** Returns our code. */
     public static Program reference() {
-        return new Program(null, System.getProperty("java.class.path"));
+        return new Program(null, System.getProperty("java.class.path"), false, List.of());
     }
 
     /** Compiles the student's copy of a week. */
     public static Program of(Week week, StudentCode code) throws IOException {
         String classPath = code.classPath(week, code.directory(week));
-        return new Program(code.directory(week).toRealPath(), classPath);
+        return new Program(code.directory(week), classPath, code);
     }
 
     /** Compiles the student's latest Raft node. */
@@ -67,7 +71,7 @@ public record Program(@Nullable Path copy, String classPath, List<String> javaOp
         StudentCode code = new StudentCode(environment);
         Path copy = code.raftCopy();
         String classPath = code.raftClassPath(copy);
-        return new Program(copy.toRealPath(), classPath);
+        return new Program(copy, classPath, code);
     }
 
     /** Returns the same code with further JVM options. */
@@ -75,6 +79,7 @@ public record Program(@Nullable Path copy, String classPath, List<String> javaOp
         return new Program(
                 copy,
                 classPath,
+                hasOwnShard,
                 Stream.concat(javaOptions.stream(), options.stream()).toList());
     }
 
@@ -87,12 +92,18 @@ public record Program(@Nullable Path copy, String classPath, List<String> javaOp
         return Objects.equals(copy, recordedIn(directory));
     }
 
-    /** Returns whether the student's version of a class would replace ours, which the directory has run so far. */
-    boolean replacesReferenceIn(Path directory, Class<?> type) throws IOException {
-        Path classes = Path.of(classPath.split(File.pathSeparator, 2)[0]);
-        return copy != null
-                && recordedIn(directory) == null
-                && Files.exists(classes.resolve(type.getName().replace('.', '/') + ".class"));
+    /** Returns whether the student's shard would replace ours, which the directory has run so far. */
+    boolean replacesOurShardIn(Path directory) throws IOException {
+        return hasOwnShard && (recordedIn(directory) == null || Files.exists(directory.resolve(OUR_SHARD)));
+    }
+
+    /** Records whose shard writes the logs of the directory's groups. */
+    void recordShardIn(Path directory) throws IOException {
+        if (hasOwnShard) {
+            Files.deleteIfExists(directory.resolve(OUR_SHARD));
+        } else if (copy != null) {
+            Deployment.publish(directory, OUR_SHARD, "");
+        }
     }
 
     void recordIn(Path directory) throws IOException {

@@ -4,8 +4,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import kvstore.StorageEngine;
 import kvstore.cli.command.Engines;
 import kvstore.cli.command.StudentEngine;
@@ -24,6 +26,9 @@ public final class StudentCode {
 
     /** The decisions that are not printed yet. */
     private final List<WhoseCode> chosen = new ArrayList<>();
+
+    /** The weeks whose compiled code is the student's. */
+    private final Set<Week> compiled = EnumSet.noneOf(Week.class);
 
     private boolean defersNotes;
 
@@ -199,7 +204,13 @@ public final class StudentCode {
             Compilation.report("Compiler errors:", result.errors()).forEach(this::note);
             throw new IllegalArgumentException("your " + name + " does not compile; fix the errors above");
         }
+        compiled.addAll(build.ownWeeks());
         return result.classes().get(0);
+    }
+
+    /** Returns whether a compilation so far has used the student's code of a week. */
+    public boolean hasCompiled(Week week) {
+        return compiled.contains(week);
     }
 
     /** Returns the copy for {@code kv raft} and {@code kv gym}: of week 7 or 8, whichever was modified last. */

@@ -188,6 +188,21 @@ class OwnStoreIT {
     }
 
     @Test
+    void week10KeepsItsDirectoryUntilTheStudentsWeek9ReplacesOurs() throws IOException {
+        student.solve(WEEK10);
+        Deployment.open(WEEK10, data, port);
+        assertThat(kv("learn", "run", "week10", "g1n1")).as(run::errors).isZero();
+        assertThat(kv("learn", "stop", "week10")).isZero();
+
+        assertThat(start(WEEK10, "g1n1")).as(run::errors).isZero();
+        assertThat(kv("learn", "stop", "week10")).isZero();
+        student.solve(WEEK9);
+
+        assertThat(start(WEEK10, "g1n1")).isEqualTo(2);
+        assertThat(run.errors()).contains("cannot replay");
+    }
+
+    @Test
     void watchShowsEachNodeUntilAllHaveStopped() throws Exception {
         assertThat(kv("learn", "watch", "week7")).isEqualTo(2);
         assertThat(run.errors()).contains("kv learn run week7");
