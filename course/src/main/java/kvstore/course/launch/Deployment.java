@@ -159,6 +159,13 @@ public final class Deployment {
             throw new IllegalArgumentException(
                     "the processes in " + directory + " are running other code; stop them first");
         }
+        for (LocalProcess process : running) {
+            // 'kv raft start' promises a further port, which the nodes of 'kv learn run' do not open.
+            if (process.isNode() && !process.isListening() && process.status().isPresent()) {
+                throw new IllegalArgumentException("the nodes in " + directory
+                        + " were started by 'kv learn run', and serve only Redis clients; stop them first");
+            }
+        }
         boolean hasShards = groups().size() > 1;
         if (hasShards
                 && program.replacesOurShardIn(directory)

@@ -203,6 +203,16 @@ class OwnStoreIT {
     }
 
     @Test
+    void raftStartDoesNotAnnounceAPortThatRunningNodesLack() {
+        assertThat(kv("learn", "run", "week7", "n1", "--port=" + port))
+                .as(run::errors)
+                .isZero();
+
+        assertThat(kv("raft", "start")).isEqualTo(2);
+        assertThat(run.errors()).contains("serve only Redis clients");
+    }
+
+    @Test
     void watchShowsEachNodeUntilAllHaveStopped() throws Exception {
         assertThat(kv("learn", "watch", "week7")).isEqualTo(2);
         assertThat(run.errors()).contains("kv learn run week7");
