@@ -67,9 +67,10 @@ final class TupleFormat {
                         .putLong(time.getEpochSecond() ^ Long.MIN_VALUE)
                         .putInt(time.getNano());
             case Descending(Object plain) -> {
-                ByteBuffer encoded = encodeElement(plain, index);
-                invert(encoded.array());
-                yield encoded;
+                ByteBuffer ascending = encodeElement(plain, index).flip();
+                byte[] bytes = new byte[ascending.remaining()];
+                ascending.get(bytes);
+                yield ByteBuffer.wrap(invert(bytes)).position(bytes.length);
             }
             case null, default ->
                 throw new IllegalArgumentException(

@@ -366,7 +366,7 @@ class TypedTransactionTest {
                 StoreMap<byte[], Long> ordered = direction > 0 ? all : all.descendingMap();
                 byte[] bytes = HexFormat.of().parseHex(prefix);
                 for (String key : keys) {
-                    boolean follows = direction * key.compareTo(prefix) > 0;
+                    boolean follows = direction > 0 ? key.compareTo(prefix) > 0 : key.compareTo(prefix) < 0;
                     byte[] stored = HexFormat.of().parseHex(key);
                     assertThat(List.of(
                                     ordered.fromPrefix(bytes, inclusive).containsKey(stored),
