@@ -21,7 +21,11 @@ public final class JavaOptions {
 
     private JavaOptions() {}
 
-    /** @param variables returns an environment variable */
+    /**
+     * Returns the user's tuning options if there are any, and otherwise those that suit the runs.
+     *
+     * @param variables returns an environment variable
+     */
     public static List<String> choose(
             LoadSettings load, List<Contender> contenders, Function<String, @Nullable String> variables) {
         boolean isTunedByUser = Stream.of("KV_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
