@@ -19,17 +19,6 @@ class OwnRaftCostTest {
     private static final List<String> THREE = List.of("n1", "n2", "n3");
     private static final int WRITES = 100;
 
-    private static final ToIntFunction<Effect> SAVES = effect -> effect instanceof Save ? 1 : 0;
-    private static final ToIntFunction<Effect> MESSAGES = effect -> effect instanceof Send ? 1 : 0;
-    private static final ToIntFunction<Effect> ENTRIES_SAVED =
-            effect -> effect instanceof Save save ? save.entries().size() : 0;
-    private static final ToIntFunction<Effect> ENTRIES_SENT =
-            effect -> effect instanceof Send(String _, Message.Append append)
-                    ? append.entries().size()
-                    : 0;
-    private static final ToIntFunction<Effect> INSTALLS =
-            effect -> effect instanceof Send(String _, Message.Install _) ? 1 : 0;
-
     private final Scenario cluster = new Scenario(new OwnRaft(), "timeouts 1");
     private String leader = "";
     private String follower = "";
@@ -40,6 +29,28 @@ class OwnRaftCostTest {
         follower = leader.equals("n1") ? "n2" : "n1";
         cluster.pass(SETTINGS.electionTicks());
         cluster.takeEffects();
+    }
+
+    private static int saves(Effect effect) {
+        return effect instanceof Save ? 1 : 0;
+    }
+
+    private static int messages(Effect effect) {
+        return effect instanceof Send ? 1 : 0;
+    }
+
+    private static int entriesSaved(Effect effect) {
+        return effect instanceof Save save ? save.entries().size() : 0;
+    }
+
+    private static int entriesSent(Effect effect) {
+        return effect instanceof Send(String _, Message.Append append)
+                ? append.entries().size()
+                : 0;
+    }
+
+    private static int installs(Effect effect) {
+        return effect instanceof Send(String _, Message.Install _) ? 1 : 0;
     }
 
     private static void requireAtMost(String what, int limit, List<Effect> effects, ToIntFunction<Effect> cost) {
@@ -68,8 +79,8 @@ class OwnRaftCostTest {
         cluster.pass(30 * SETTINGS.heartbeatTicks());
 
         List<Effect> effects = cluster.takeEffects();
-        requireAtMost("saves in 30 idle heartbeat intervals", 0, effects, SAVES);
-        requireAtMost("messages in 30 idle heartbeat intervals", 4 * 30, effects, MESSAGES);
+        requireAtMost("saves in 30 idle heartbeat intervals", 0, effects, OwnRaftCostTest::saves);
+        requireAtMost("messages in 30 idle heartbeat intervals", 4 * 30, effects, OwnRaftCostTest::messages);
     }
 
     @Test
@@ -83,8 +94,9 @@ class OwnRaftCostTest {
         writeOneByOne();
 
         List<Effect> effects = cluster.takeEffects();
-        requireAtMost("saves for " + WRITES + " writes", 3 * WRITES, effects, SAVES);
-        requireAtMost("entries in the saves of " + WRITES + " writes", 3 * WRITES, effects, ENTRIES_SAVED);
+        requireAtMost("saves for " + WRITES + " writes", 3 * WRITES, effects, OwnRaftCostTest::saves);
+        requireAtMost(
+                "entries in the saves of " + WRITES + " writes", 3 * WRITES, effects, OwnRaftCostTest::entriesSaved);
     }
 
     @Test
@@ -92,8 +104,9 @@ class OwnRaftCostTest {
         writeOneByOne();
 
         List<Effect> effects = cluster.takeEffects();
-        requireAtMost("messages for " + WRITES + " writes", 8 * WRITES, effects, MESSAGES);
-        requireAtMost("entries in the messages of " + WRITES + " writes", 2 * WRITES, effects, ENTRIES_SENT);
+        requireAtMost("messages for " + WRITES + " writes", 8 * WRITES, effects, OwnRaftCostTest::messages);
+        requireAtMost(
+                "entries in the messages of " + WRITES + " writes", 2 * WRITES, effects, OwnRaftCostTest::entriesSent);
     }
 
     @Test
@@ -109,8 +122,9 @@ class OwnRaftCostTest {
         cluster.await(follower + " catches up", () -> cluster.has(follower, "x=" + WRITES));
 
         List<Effect> effects = cluster.takeEffects();
-        requireAtMost("saves until a follower has " + WRITES + " missed entries", 20, effects, SAVES);
-        requireAtMost("messages until a follower has " + WRITES + " missed entries", 100, effects, MESSAGES);
+        requireAtMost("saves until a follower has " + WRITES + " missed entries", 20, effects, OwnRaftCostTest::saves);
+        requireAtMost(
+                "messages until a follower has " + WRITES + " missed entries", 100, effects, OwnRaftCostTest::messages);
     }
 
     @Test
@@ -126,6 +140,9 @@ class OwnRaftCostTest {
         }
 
         requireAtMost(
-                "Installs for a follower that is down for 10 election timeouts", 11, cluster.takeEffects(), INSTALLS);
+                "Installs for a follower that is down for 10 election timeouts",
+                11,
+                cluster.takeEffects(),
+                OwnRaftCostTest::installs);
     }
 }
