@@ -157,6 +157,8 @@ class LayersIT {
             // The Raft server of week 8 connects the teaching server to the Raft node.
             .ignoreDependency(
                     resideInAPackage("kvstore.simple.raft"), resideInAnyPackage("kvstore.raft", "kvstore.raft.store"))
+            // The weeks' programs report the status of that node.
+            .ignoreDependency(name("kvstore.simple.launch.NodeStatus"), resideInAPackage("kvstore.raft"))
             // A recovery compares the positions that stopped nodes report.
             .ignoreDependency(resideInAPackage("kvstore.production.recovery"), name("kvstore.consensus.LogPosition"))
             .whereLayer("course")
