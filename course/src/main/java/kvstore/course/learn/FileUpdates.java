@@ -135,6 +135,12 @@ final class FileUpdates {
                 || !bases.addedLater(given).containsKey(name)) {
             return false;
         }
+        List<Task> tasks = exercises.tasks(Track.MAIN).stream()
+                .filter(task -> exercises.files(task).contains(name))
+                .toList();
+        if (!tasks.isEmpty() && tasks.stream().allMatch(Task::startsWithProgram)) {
+            return false; // a budget's placeholder works, and our solution would give its answer away
+        }
         List<String> unwritten = copy.state(exercises).unwritten(Track.MAIN);
         List<String> missing = exercises.required(Track.MAIN).stream()
                 .filter(task -> exercises.files(task).stream().noneMatch(files::exists))
