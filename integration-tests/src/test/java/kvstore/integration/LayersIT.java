@@ -158,7 +158,8 @@ class LayersIT {
             .ignoreDependency(
                     resideInAPackage("kvstore.simple.raft"), resideInAnyPackage("kvstore.raft", "kvstore.raft.store"))
             // The weeks' programs report the status of that node.
-            .ignoreDependency(name("kvstore.simple.launch.NodeStatus"), resideInAPackage("kvstore.raft"))
+            .ignoreDependency(
+                    name("kvstore.simple.launch.NodeStatus"), resideInAnyPackage("kvstore.raft", "kvstore.raft.store"))
             // A recovery compares the positions that stopped nodes report.
             .ignoreDependency(resideInAPackage("kvstore.production.recovery"), name("kvstore.consensus.LogPosition"))
             .whereLayer("course")
