@@ -25,6 +25,7 @@ import kvstore.directory.CheckedText;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
 import kvstore.raft.Role;
+import kvstore.simple.launch.LocalProcesses;
 import kvstore.simple.launch.NodeStatus;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.server.Command;
@@ -153,6 +154,7 @@ public final class Deployment {
      */
     public List<String> start(List<String> names, Program program, Environment environment)
             throws IOException, InterruptedException {
+        requireGroups();
         List<LocalProcess> selected = select(names);
         List<LocalProcess> running = running();
         if (!running.isEmpty() && !program.isRecordedIn(directory)) {
@@ -161,7 +163,7 @@ public final class Deployment {
         }
         for (LocalProcess process : running) {
             // 'kv raft start' promises a further port, which the nodes of 'kv learn run' do not open.
-            if (process.isNode() && !process.isListening() && process.status().isPresent()) {
+            if (process.servesOnlyRedis()) {
                 throw new IllegalArgumentException("the nodes in " + directory
                         + " were started by 'kv learn run', and serve only Redis clients; stop them first");
             }
@@ -197,6 +199,15 @@ public final class Deployment {
                         + (running.contains(process) ? "already running" : "started, log in " + process.log())
                         + (leaders.contains(process.name()) ? "  (leader)" : ""))
                 .toList();
+    }
+
+    /** Throws if a group of week 9 or 10 has lost its directory. */
+    void requireGroups() throws IOException {
+        for (LocalProcess node : nodes()) {
+            if (node.hasLostGroup()) {
+                LocalProcesses.requireGroup(node.groupDirectory());
+            }
+        }
     }
 
     private void launch(List<LocalProcess> stopped, NodeProcesses launcher, Environment environment)
@@ -307,6 +318,17 @@ public final class Deployment {
         }
         reportCrashes(
                 selected.stream().filter(process -> !failed.contains(process)).toList(), environment);
+        List<String> unidentified = new ArrayList<>();
+        for (LocalProcess process : selected) {
+            if (process.hasLostGroup() && process.isListening()) {
+                unidentified.add(process.name() + " at " + process.address());
+            }
+        }
+        if (!unidentified.isEmpty()) {
+            throw new IOException(
+                    "without their group's directory, these nodes cannot be stopped: " + String.join(", ", unidentified)
+                            + "; put it back, or kill them yourself. All others have stopped");
+        }
         return killed;
     }
 

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,6 +29,7 @@ import kvstore.simple.store.StoreMain;
 
 /**
  * One process of a {@link Deployment}. It is identified by the lock on its store, so no process ID can become stale.
+ * A node that has lost its group's directory is identified by its arguments.
  *
  * @param ports the ports that it listens on; the first is for clients
  * @param arguments the main class and its arguments
@@ -52,12 +54,34 @@ record LocalProcess(String name, Path store, List<Integer> ports, List<String> a
         return name.replaceFirst("n\\d$", "");
     }
 
+    /** Returns whether this is a node of week 9 or 10 whose group has lost its directory, and with it the lock. */
+    boolean hasLostGroup() throws IOException {
+        return isNode() && !group().isEmpty() && !ClusterFile.isIn(groupDirectory());
+    }
+
+    Path groupDirectory() {
+        return store.toAbsolutePath().resolveSibling("").resolveSibling("");
+    }
+
+    /** Returns whether this is a running node without the port for {@code kv --connect}, which it was expected to have. */
+    boolean servesOnlyRedis() throws IOException {
+        return isNode() && !isListening() && status().isPresent();
+    }
+
+    String redisAddress() throws IOException {
+        return RaftCluster.HOST + ":" + redisPort();
+    }
+
+    private int redisPort() throws IOException {
+        return cluster().redisPort(name.substring(group().length()));
+    }
+
     /** Returns a node's own view, unless it is stopped or does not reply. */
     Optional<NodeStatus> status() throws IOException {
         if (handle().isEmpty()) {
             return Optional.empty();
         }
-        int port = cluster().redisPort(name.substring(group().length()));
+        int port = redisPort();
         try (Client node = new Client(port, STATUS_TIMEOUT)) {
             return Optional.of(NodeStatus.parse(
                     node.handle(admitted(Command.of(NodeStatus.COMMAND))).as(Reply.Status.class)));
@@ -72,7 +96,7 @@ record LocalProcess(String name, Path store, List<Integer> ports, List<String> a
     }
 
     private ClusterFile cluster() throws IOException {
-        return ClusterFile.read(store.toAbsolutePath().resolveSibling("").resolveSibling(""));
+        return ClusterFile.read(groupDirectory());
     }
 
     private boolean isProtected() {
@@ -88,8 +112,17 @@ record LocalProcess(String name, Path store, List<Integer> ports, List<String> a
     }
 
     Optional<ProcessHandle> handle() throws IOException {
+        if (hasLostGroup()) {
+            return ProcessHandle.allProcesses().filter(this::hasSameArguments).findFirst();
+        }
         OptionalLong pid = RealDisk.instance().lockedBy(store.resolve(FileNames.LOCK));
         return pid.isEmpty() ? Optional.empty() : ProcessHandle.of(pid.getAsLong());
+    }
+
+    /** The arguments name the directory and the node. Java reports none on Windows, or for a very long command line. */
+    private boolean hasSameArguments(ProcessHandle process) {
+        List<String> all = process.info().arguments().map(List::of).orElse(List.of());
+        return Collections.indexOfSubList(all, arguments) >= 0;
     }
 
     boolean isListening() {

@@ -19,20 +19,27 @@ public record NodeTable(List<String> lines, int running, boolean allRespond) {
 
     /** Queries all nodes. */
     public static NodeTable of(Deployment deployment) throws IOException {
-        List<String> lines = new ArrayList<>(List.of(row("node", "address", "role", "term", "log", "commit")));
+        deployment.requireGroups();
+        boolean onlyRedis = false; // 'kv raft status' may find the nodes of 'kv learn run'
+        for (LocalProcess node : deployment.nodes()) {
+            onlyRedis |= node.servesOnlyRedis();
+        }
+        List<String> lines = new ArrayList<>(
+                List.of(row("node", onlyRedis ? "Redis address" : "address", "role", "term", "log", "commit")));
         int running = 0;
         boolean allRespond = true;
         for (LocalProcess node : deployment.nodes()) {
             boolean isRunning = node.handle().isPresent();
             NodeStatus status = node.status().orElse(null);
+            String address = onlyRedis ? node.redisAddress() : node.address();
             running += isRunning ? 1 : 0;
             allRespond &= status != null;
             lines.add(
                     status == null
-                            ? row(node.name(), node.address(), isRunning ? "no answer" : "not running", "", "", "")
+                            ? row(node.name(), address, isRunning ? "no answer" : "not running", "", "", "")
                             : row(
                                     node.name(),
-                                    node.address(),
+                                    address,
                                     RaftCluster.nameOf(status.role()),
                                     status.term(),
                                     status.lastIndex(),

@@ -152,10 +152,25 @@ class OwnStoreIT {
             Eventually.isTrue(() -> client.handle(Command.of("SET", "a", 1)).equals(Reply.ok()));
         }
         assertThat(data.resolve("router/log.txt")).content().contains("my week9");
-        assertThat(kv("learn", "stop", "week10")).isZero();
         Files.move(data.resolve("g2"), data.resolveSibling("lost"));
+        assertThat(kv("learn", "stop", "week10")).as(run::errors).isZero();
         assertThat(start(WEEK10)).isNotZero();
         assertThat(run.errors()).contains("g2 is missing");
+        assertThat(data.resolve("g2")).doesNotExist();
+    }
+
+    /** Whether the node itself is found depends on the system, and on the length of its class path. */
+    @Test
+    void stopSucceedsOnlyIfTheNodeOfALostGroupHasStoppedToo() throws Exception {
+        assertThat(kv("learn", "run", "week9", "router", "g2n1", "--port=" + port))
+                .as(run::errors)
+                .isZero();
+        Files.move(data.resolve("g2"), data.resolveSibling("lost"));
+
+        int status = kv("learn", "stop", "week9");
+
+        Eventually.isTrue(() -> processes().size() == (status == 0 ? 0 : 1));
+        assertThat(run.output() + run.errors()).contains(status == 0 ? "g2n1 killed" : "cannot be stopped: g2n1 at");
     }
 
     @Test
@@ -203,13 +218,15 @@ class OwnStoreIT {
     }
 
     @Test
-    void raftStartDoesNotAnnounceAPortThatRunningNodesLack() {
+    void raftStartAndStatusAnnounceNoPortThatRunningNodesLack() {
         assertThat(kv("learn", "run", "week7", "n1", "--port=" + port))
                 .as(run::errors)
                 .isZero();
 
         assertThat(kv("raft", "start")).isEqualTo(2);
         assertThat(run.errors()).contains("serve only Redis clients");
+        kv("raft", "status");
+        assertThat(run.output()).contains("Redis address", "127.0.0.1:" + port + " ");
     }
 
     @Test

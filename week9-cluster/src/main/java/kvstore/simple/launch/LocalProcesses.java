@@ -2,6 +2,7 @@ package kvstore.simple.launch;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,6 +32,7 @@ public final class LocalProcesses {
     private final Class<?> main;
     private final Invocation invocation;
     private final Map<String, Member> members = new LinkedHashMap<>();
+    private final List<Path> groups = new ArrayList<>();
 
     /** Whether the groups exist. They are all created at the first start, so one that is missing later is lost. */
     private boolean hasGroups;
@@ -80,13 +82,14 @@ public final class LocalProcesses {
 
     /** Adds the router, on the first port. Its groups must follow, named {@code g1} and so on. */
     public void addRouter(Program program) throws IOException {
+        Path lock = invocation.directory().resolve(ROUTER).resolve("lock");
+        hasGroups = Files.isDirectory(lock);
         for (int group = 1; group <= Groups.COUNT; group++) {
             hasGroups |= ClusterFile.isIn(invocation.directory().resolve("g" + group));
         }
         if (!hasGroups) {
             ClusterFile.requireEmpty(invocation.directory());
         }
-        Path lock = invocation.directory().resolve(ROUTER).resolve("lock");
         members.put(ROUTER, new Member(ROUTER, invocation.port(), lock, () -> runLocked(lock, program)));
     }
 
@@ -106,11 +109,18 @@ public final class LocalProcesses {
      */
     public void addGroup(String group, int firstPort, NodeProgram program) throws IOException {
         Path directory = invocation.directory().resolve(group);
-        if (hasGroups && !ClusterFile.isIn(directory)) {
-            throw new IOException(
-                    "the Raft group in " + directory
-                            + " is missing or incomplete, and an empty one would lose its keys; put it back, or start in a new directory");
+        groups.add(directory);
+        int size = hasGroups && !ClusterFile.isIn(directory) ? GROUP_SIZE : openGroup(directory, firstPort);
+        for (int number = 1; number <= size; number++) {
+            String name = "n" + number;
+            Node node = new Node(directory, name, group + name, firstPort + number - 1);
+            Path log = directory.resolve(name).resolve(NodeFiles.LOG);
+            members.put(node.label(), new Member(node.label(), node.port(), log, () -> program.run(node)));
         }
+    }
+
+    /** Reads or creates a group's files. Returns the number of its nodes. */
+    private int openGroup(Path directory, int firstPort) throws IOException {
         int basePort = firstPort - ClusterFile.REDIS_PORT_DISTANCE;
         ClusterFile cluster = ClusterFile.isIn(directory)
                 ? ClusterFile.read(directory)
@@ -119,10 +129,15 @@ public final class LocalProcesses {
             throw new IllegalArgumentException(invocation.directory() + " was created with port "
                     + (invocation.port() + cluster.firstPort() - basePort) + "; pass that port, or another directory");
         }
-        for (String name : cluster.names()) {
-            Node node = new Node(directory, name, group + name, cluster.redisPort(name));
-            Path log = directory.resolve(name).resolve(NodeFiles.LOG);
-            members.put(node.label(), new Member(node.label(), node.port(), log, () -> program.run(node)));
+        return cluster.names().size();
+    }
+
+    /** Throws if a group is lost. No process may start then, but those that run can still be stopped. */
+    public static void requireGroup(Path directory) throws IOException {
+        if (!ClusterFile.isIn(directory)) {
+            throw new IOException(
+                    "the Raft group in " + directory
+                            + " is missing or incomplete, and an empty one would lose its keys; put it back, or start in a new directory");
         }
     }
 
@@ -141,6 +156,9 @@ public final class LocalProcesses {
 
     /** Runs the named process in this JVM, or else all processes as its children, until the router exits. */
     public void run() throws IOException, InterruptedException {
+        for (Path group : groups) {
+            requireGroup(group);
+        }
         String name = invocation.extra().orElse(null);
         if (name == null) {
             runAll();
