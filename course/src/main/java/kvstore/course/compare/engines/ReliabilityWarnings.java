@@ -9,6 +9,7 @@ import kvstore.course.compare.findings.Threshold;
 final class ReliabilityWarnings {
     private static final double BUSY = 0.25;
     private static final double SHORTEST_SECONDS = 0.002;
+    private static final int FAR_LONGER = 4;
 
     private ReliabilityWarnings() {}
 
@@ -74,13 +75,29 @@ final class ReliabilityWarnings {
                 .filter(metric -> !ReportLabels.workload(metric).isReadOnly())
                 .filter(metric ->
                         !metric.equals(Workload.FILLSYNC.id())) // its few writes are as short as the disk allows
-                .filter(metric -> outcome.names().stream()
-                        .flatMap(name -> outcome.phases(name, metric).stream())
-                        .anyMatch(phase -> phase.operations() / phase.perSecond() < SHORTEST_SECONDS))
+                .filter(metric -> isTooShort(outcome, metric))
                 .toList();
         if (!brief.isEmpty()) {
             warnings.add(
                     ReportLabels.list(brief) + " took less than 2 ms, too short to measure reliably: raise --num.");
         }
+    }
+
+    /**
+     * The noise of one short time cannot reverse its comparison with a far longer one. Week 1's steps have such a pair,
+     * and more keys would only prolong the wait for the other's fsyncs.
+     */
+    private static boolean isTooShort(ComparisonResult outcome, String metric) {
+        List<Double> seconds = outcome.names().stream()
+                .flatMap(name -> outcome.phases(name, metric).stream()
+                        .map(phase -> phase.operations() / phase.perSecond())
+                        .min(Double::compare)
+                        .stream())
+                .sorted()
+                .toList();
+        return !seconds.isEmpty()
+                && seconds.getFirst() < SHORTEST_SECONDS
+                && (seconds.size() == 1
+                        || seconds.get(1) < Math.max(SHORTEST_SECONDS, FAR_LONGER * seconds.getFirst()));
     }
 }

@@ -62,6 +62,17 @@ class ReliabilityWarningsTest {
     }
 
     @Test
+    void shortWorkloadBesideAFarLongerOneIsNoReasonToWarn() {
+        ComparisonResults results =
+                new ComparisonResults().contender("map", 1e9, 1e9, 1e9).contender("lsm", 100, 100, 100);
+
+        assertThat(ReliabilityWarnings.of(results.outcome())).isEmpty();
+        assertThat(ReliabilityWarnings.of(
+                        results.contender("leveled", 1e9, 1e9, 1e9).outcome()))
+                .hasSize(1);
+    }
+
+    @Test
     void bothKindsOfReportWarnOfARamDisk() {
         ComparisonResult outcome = new ComparisonResults()
                 .fileSystem("tmpfs")
