@@ -110,11 +110,11 @@ public final class Export {
         if (!unfinished.isEmpty()) {
             lines.add("Tests of " + unfinished + " need unfinished exercises, and are excluded in pom.xml.");
         }
-        lines.addAll(List.of(
-                "It starts " + export.program() + ".",
-                "In that directory:",
-                "  mvn verify",
-                "  java -jar target/store.jar"));
+        lines.add("It starts " + export.program() + ".");
+        if (export.latest() == Week.WEEK10 && !export.finished().contains(Week.WEEK9)) {
+            lines.add("Week 10's final program, with a router and three Raft groups, needs your finished week9.");
+        }
+        lines.addAll(List.of("In that directory:", "  mvn verify", "  java -jar target/store.jar"));
         if (weeks.stream().anyMatch(week -> week.week() == Week.WEEK10 && week.isWritten())) {
             lines.add("The first start needs a password in the environment variable " + PasswordFile.VARIABLE + ".");
         }

@@ -107,7 +107,7 @@ class ExportedServiceIT {
     @Test
     void withoutShardsThreeNodesSurviveTheirLeaderAndAreRestoredFromTheirBackup() throws Exception {
         student.solve(Week.WEEK8, Week.WEEK10);
-        export();
+        assertThat(export()).contains("It starts three Raft nodes, with a password", "needs your finished week9");
         assertThat(new ExportedStore(project).verify()).contains("SimpleOperationsTest");
         Process cluster = start(NODES);
         for (int node = 0; node < NODES; node++) {
@@ -150,17 +150,18 @@ class ExportedServiceIT {
     void withoutRaftTheExportStartsOneServer() throws IOException {
         student.solve(Week.WEEK10);
 
-        export();
+        assertThat(export()).contains("It starts a Redis server, with a password", "needs your finished week9");
 
         assertThat(project.resolve("pom.xml")).content().contains("SingleServerMain<");
         assertThat(project.resolve("README.md")).content().contains(PasswordFile.VARIABLE);
     }
 
-    private void export() {
+    private String export() {
         Run run = new Run(student.directory());
         assertThat(run.kv("learn", "export", project.toString(), "--from=" + student.directory()))
                 .as(run::errors)
                 .isZero();
+        return run.output();
     }
 
     private Process startSharded() throws Exception {
