@@ -14,7 +14,7 @@ public final class BasicNodes {
 
     /** Returns whether a task is one of the improvements. */
     static boolean omits(Task task) {
-        return task.chapter().equals(IMPROVEMENTS);
+        return task.place().chapter().equals(IMPROVEMENTS);
     }
 
     /**

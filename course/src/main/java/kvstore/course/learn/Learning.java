@@ -344,13 +344,14 @@ public final class Learning {
     /** Returns one of a task's hints, counted from 1, the chapter to read, and how to open the next. */
     public List<String> hint(String name, int number) {
         Task task = exercises.taskOrStage(name);
-        int count = task.hints().size();
+        int count = task.hints().general().size();
         if (number < 1 || number > count) {
             throw new IllegalArgumentException(
                     name + " has no hint " + number + ", only " + (count == 1 ? "hint 1" : "hints 1 to " + count));
         }
         String label = count == 1 ? "" : "Hint " + number + " of " + count + ". ";
-        List<String> lines = new ArrayList<>(WordWrap.lines(label + task.hints().get(number - 1), "", COLUMNS));
+        List<String> lines =
+                new ArrayList<>(WordWrap.lines(label + task.hints().general().get(number - 1), "", COLUMNS));
         lines.add("");
         lines.add("Read: " + task.place());
         String command = "./kv learn hint " + week + " ";

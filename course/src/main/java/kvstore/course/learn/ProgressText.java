@@ -171,14 +171,14 @@ final class ProgressText {
         Task faulty = culprit.orElse(task);
         lines.addAll(attribution());
         // The student has written the faulty exercise, so its whole hint reveals only what is missing there.
-        String hint = task.hintFor(test).contains("exercise " + faulty.exercise())
-                ? task.hintFor(test)
-                : faulty.hintFor(test);
+        String hint = task.hints().forTest(test).contains("exercise " + faulty.exercise())
+                ? task.hints().forTest(test)
+                : faulty.hints().forTest(test);
         boolean namesCause = progress.failure(test).contains(CAUSE); // the hint may be about another mistake
         if (!namesCause) {
             lines.addAll(item("hint", hint));
         }
-        if (namesCause || !faulty.hints().equals(List.of(hint))) {
+        if (namesCause || !faulty.hints().general().equals(List.of(hint))) {
             lines.add("  more   ./kv learn hint " + exercises.week() + " " + faulty.name());
         }
         raftRule(test).ifPresent(rule -> lines.addAll(item("rule", rule)));

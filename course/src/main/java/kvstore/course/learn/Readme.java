@@ -51,7 +51,8 @@ final class Readme {
         for (Task task : exercises.tasks()) {
             lines.addAll(foldedHints(task));
             task.stages().stream()
-                    .filter(stage -> !stage.hints().equals(task.hints()))
+                    .filter(stage ->
+                            !stage.hints().general().equals(task.hints().general()))
                     .forEach(stage -> lines.addAll(foldedHints(stage)));
         }
         return String.join("\n", lines) + "\n";
@@ -59,10 +60,10 @@ final class Readme {
 
     private static List<String> foldedHints(Task task) {
         List<String> lines = new ArrayList<>();
-        for (int i = 0; i < task.hints().size(); i++) {
-            String number = task.hints().size() == 1 ? "" : ", hint " + (i + 1);
+        for (int i = 0; i < task.hints().general().size(); i++) {
+            String number = task.hints().general().size() == 1 ? "" : ", hint " + (i + 1);
             String summary = "<details><summary><code>" + task.name() + "</code>" + number + "</summary>";
-            lines.addAll(List.of("", summary, "", task.hints().get(i), "", "</details>"));
+            lines.addAll(List.of("", summary, "", task.hints().general().get(i), "", "</details>"));
         }
         return lines;
     }

@@ -11,14 +11,11 @@ import kvstore.lab.Promise;
  *
  * @param name the name used in the source markers, or {@code exercise/stage}
  * @param title a short description
- * @param chapter the path of its chapter, relative to the repository root
- * @param step its number in the chapter's "Steps" section
- * @param hints from the gentlest to the most explicit; the first is also shown for a failed test without a hint of its own
+ * @param place where the course describes it
  * @param promise the promise that the store violates without this code
  * @param tests the tests that fail until this and all earlier tasks are done, as {@code class#method}, most instructive
  *     first
- * @param testHints the hints for individual tests, by test
- * @param optional whether a working copy starts with the solution, which the student may remove
+ * @param start what a new copy has in its regions
  * @param placeholders for each region, the naive statement that a copy has until the task is solved, so that the
  *     student can watch it fail; empty if the task's stubs throw an exception
  * @param methods the methods that a stage writes; empty for all methods of its exercise
@@ -28,13 +25,11 @@ import kvstore.lab.Promise;
 record Task(
         String name,
         String title,
-        String chapter,
-        int step,
-        List<String> hints,
+        Place place,
+        Hints hints,
         Promise promise,
         List<String> tests,
-        Map<String, String> testHints,
-        boolean optional,
+        Start start,
         Track track,
         List<String> placeholders,
         List<String> methods,
@@ -43,32 +38,57 @@ record Task(
     /** The suffix of the exception message thrown by a stub. */
     static final String NOT_DONE = Failures.NOT_DONE;
 
+    /**
+     * A numbered step in a chapter's "Steps" section.
+     *
+     * @param chapter the path, relative to the repository root
+     */
+    record Place(String chapter, int step) {
+        @Override
+        public String toString() {
+            return chapter + ", step " + step;
+        }
+    }
+
+    /**
+     * The help for a task.
+     *
+     * @param general from the gentlest to the most explicit
+     * @param byTest the hints that are shown when a particular test fails
+     */
+    record Hints(List<String> general, Map<String, String> byTest) {
+        Hints {
+            general = List.copyOf(general);
+            byTest = Map.copyOf(byTest);
+        }
+
+        /** Returns the hint for a failed test: its own, or else the gentlest. */
+        String forTest(String test) {
+            return byTest.getOrDefault(test, general.getFirst());
+        }
+    }
+
+    /** The code that a new copy has in a task's regions. */
+    enum Start {
+        /** A stub that throws, or else the task's placeholders. */
+        UNWRITTEN,
+
+        /** Our solution, which the student may remove. */
+        SOLVED,
+
+        /** A program with a {@link Flaw}. Its regions are in one file. */
+        BROKEN,
+
+        /** Placeholders that are correct, but exceed a budget. */
+        SLOW
+    }
+
     Task {
-        hints = List.copyOf(hints);
         tests = List.copyOf(tests);
-        testHints = Map.copyOf(testHints);
         placeholders = List.copyOf(placeholders);
         methods = List.copyOf(methods);
         provides = Map.copyOf(provides);
         stages = List.copyOf(stages);
-    }
-
-    Task(String name, String title, String chapter, int step, String hint, Promise promise, List<String> tests) {
-        this(
-                name,
-                title,
-                chapter,
-                step,
-                List.of(hint),
-                promise,
-                tests,
-                Map.of(),
-                false,
-                Track.MAIN,
-                List.of(),
-                List.of(),
-                Map.of(),
-                List.of());
     }
 
     /** The name in the source markers, which all stages of an exercise share. */
@@ -76,17 +96,17 @@ record Task(
         return name.split("/", 2)[0];
     }
 
-    /** Whether this task is named {@code debug-…}. It starts with a {@link Flaw}, and its regions are in one file. */
-    boolean isDebugging() {
-        return name.startsWith("debug-");
+    boolean optional() {
+        return start == Start.SOLVED;
     }
 
-    /**
-     * Whether the student changes a given program: in a debugging task, or in one named {@code …-budget}, whose
-     * placeholders are correct but slow. The student's store works without such a task.
-     */
+    boolean isDebugging() {
+        return start == Start.BROKEN;
+    }
+
+    /** Whether the student changes a given program. The student's store works without such a task. */
     boolean startsWithProgram() {
-        return isDebugging() || (exercise().endsWith("-budget") && !placeholders.isEmpty());
+        return start == Start.BROKEN || start == Start.SLOW;
     }
 
     /** The rows of this task in a progress report: its stages, or else the task itself. */
@@ -99,20 +119,10 @@ record Task(
         return part.task().equals(exercise()) && (methods.isEmpty() || methods.contains(part.method()));
     }
 
-    /** Returns the hint for a failed test: its own, or else the task's first. */
-    String hintFor(String test) {
-        return testHints.getOrDefault(test, hints.getFirst());
-    }
-
-    /** The chapter and step that describe the task. */
-    String place() {
-        return chapter + ", step " + step;
-    }
-
     /** Like {@link #place}, with the steps of all stages, which share the task's stubs. */
     String placeOfAllStages() {
-        int last = parts().stream().mapToInt(Task::step).max().orElse(step);
-        return last > step ? chapter + ", steps " + step + " to " + last : place();
+        int last = parts().stream().mapToInt(part -> part.place.step).max().orElse(place.step);
+        return last > place.step ? place.chapter + ", steps " + place.step + " to " + last : place.toString();
     }
 
     /** Returns the statement that takes the place of the task's region with the given index. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import kvstore.lab.Promise;
 
@@ -30,7 +31,8 @@ import kvstore.lab.Promise;
  *   kvstore.raft.sim.SeedsTest#someTest
  * </pre>
  *
- * <p>The line {@code optional} marks a task that starts solved. {@code properties} is optional and separated by spaces.
+ * <p>The line {@code starts solved}, {@code starts broken} or {@code starts slow} gives a task another {@link Task.Start}
+ * than stubs. {@code properties} is optional and separated by spaces.
  * The line {@code track own} ends the main path: the task after it is an {@link OwnDesign}, and has the line {@code
  * provides SERVICE IMPLEMENTATION}.
  *
@@ -48,7 +50,7 @@ final class TaskFile {
     private static final String OWN_TRACK = "track own";
     private static final String HINT = "hint";
     private static final String TESTS = "tests";
-    private static final String OPTIONAL = "optional";
+    private static final String STARTS = "starts";
     private static final String PROPERTIES = "properties";
     private static final String PLACEHOLDERS = "placeholders";
     private static final String METHODS = "methods";
@@ -61,7 +63,7 @@ final class TaskFile {
             "step",
             "promise",
             TESTS,
-            OPTIONAL,
+            STARTS,
             PROPERTIES,
             PLACEHOLDERS,
             METHODS,
@@ -171,13 +173,11 @@ final class TaskFile {
             return new Task(
                     field(TASK),
                     field("title"),
-                    field("chapter"),
-                    Integer.parseInt(field("step")),
-                    field(HINT).lines().toList(),
+                    new Task.Place(field("chapter"), Integer.parseInt(field("step"))),
+                    new Task.Hints(field(HINT).lines().toList(), allTestHints),
                     Promise.valueOf(field("promise")),
                     tests(),
-                    allTestHints,
-                    fields.containsKey(OPTIONAL),
+                    Task.Start.valueOf(fields.getOrDefault(STARTS, "unwritten").toUpperCase(Locale.ROOT)),
                     track,
                     fields.containsKey(PLACEHOLDERS)
                             ? List.of(field(PLACEHOLDERS).split(" \\| ", -1))

@@ -18,15 +18,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a student can solve the exercises of each track in the order in which the chapters present them. */
 class ChapterOrderTest {
-    private static final Comparator<Task> CHAPTER_ORDER =
-            Comparator.comparing(Task::track).thenComparing(Task::chapter).thenComparingInt(Task::step);
+    private static final Comparator<Task> CHAPTER_ORDER = Comparator.comparing(Task::track)
+            .thenComparing(task -> task.place().chapter())
+            .thenComparingInt(task -> task.place().step());
 
     @ParameterizedTest
     @EnumSource(Week.class)
     void everyStepShowsTheCommandThatChecksItsTask(Week week) throws IOException {
         assertThat(TaskFile.of(week).stream().flatMap(task -> task.parts().stream()))
                 .allSatisfy(task -> assertThat(textOfStep(task))
-                        .as(task.place())
+                        .as("%s", task.place())
                         .containsPattern("kv learn check " + week + " " + task.name() + "(?![\\w-])"));
     }
 
@@ -64,9 +65,10 @@ class ChapterOrderTest {
 
     /** Returns the text from each paragraph with the task's step number up to the next step or section. */
     private static String textOfStep(Task task) throws IOException {
-        Pattern step =
-                Pattern.compile("(?ms)^\\*\\*(Step )?" + task.step() + "[.:] .*?(?=^\\*\\*(Step )?\\d+[.:] |^## |\\z)");
-        String chapter = Files.readString(StarterHarness.root().resolve(task.chapter()));
+        Pattern step = Pattern.compile(
+                "(?ms)^\\*\\*(Step )?" + task.place().step() + "[.:] .*?(?=^\\*\\*(Step )?\\d+[.:] |^## |\\z)");
+        String chapter =
+                Files.readString(StarterHarness.root().resolve(task.place().chapter()));
         return String.join(
                 "\n", step.matcher(chapter).results().map(MatchResult::group).toList());
     }

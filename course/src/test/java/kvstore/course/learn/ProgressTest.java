@@ -3,7 +3,6 @@ package kvstore.course.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import kvstore.lab.Promise;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
@@ -55,7 +54,9 @@ class ProgressTest {
     }
 
     private static Task task(String name, String... tests) {
-        return new Task(name, name, "docs/a.md", 1, "", Promise.P5, List.of(tests));
+        String text = "task " + name + "\ntitle A\nchapter a.md\nstep 1\nhint B\npromise P5\ntests\n  "
+                + String.join("\n  ", tests);
+        return TaskFile.parse("t", text.lines().toList()).getFirst();
     }
 
     private static TestResult green(String test) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kvstore.lab.Promise;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,11 +32,16 @@ class TaskFileTest {
                 .containsExactly(new Task(
                         "one",
                         "The first",
-                        "docs/a.md",
-                        3,
-                        "Think of it.",
+                        new Task.Place("docs/a.md", 3),
+                        new Task.Hints(List.of("Think of it."), Map.of()),
                         Promise.P5,
-                        List.of("a.BTest#c", "a.BTest#d")));
+                        List.of("a.BTest#c", "a.BTest#d"),
+                        Task.Start.UNWRITTEN,
+                        Track.MAIN,
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        List.of()));
     }
 
     @Test
@@ -45,7 +51,7 @@ class TaskFileTest {
 
         Task task = TaskFile.parse("t", lines).get(0);
 
-        assertThat(task.tests()).map(task::hintFor).containsExactly("Think of it.", "Look at d.");
+        assertThat(task.tests()).map(task.hints()::forTest).containsExactly("Think of it.", "Look at d.");
     }
 
     @Test
@@ -58,7 +64,9 @@ class TaskFileTest {
         assertThat(task.tests()).containsExactly("a.BTest#c", "a.BTest#d");
         assertThat(task.stages()).map(Task::name).containsExactly("one/a", "one/b");
         assertThat(task.stages()).map(Task::exercise).containsOnly("one");
-        assertThat(task.stages()).map(Task::place).containsExactly("docs/a.md, step 3", "docs/a.md, step 4");
+        assertThat(task.stages())
+                .map(stage -> stage.place().toString())
+                .containsExactly("docs/a.md, step 3", "docs/a.md, step 4");
     }
 
     @Test
@@ -67,7 +75,7 @@ class TaskFileTest {
         lines.addAll(List.of("hint More.", "stage a", "tests", "stage b", "hint First.", "hint Second.", "tests"));
 
         assertThat(TaskFile.parse("t", lines).getFirst().stages())
-                .map(Task::hints)
+                .map(task -> task.hints().general())
                 .containsExactly(List.of("Think of it.", "More."), List.of("First.", "Second."));
     }
 
@@ -80,8 +88,9 @@ class TaskFileTest {
                 .toList();
 
         assertThat(hard)
-                .allSatisfy(task -> assertThat(task.hints()).as(task.name()).hasSizeBetween(2, 3));
-        assertThat(hard).flatMap(Task::hints).doesNotHaveDuplicates();
+                .allSatisfy(task ->
+                        assertThat(task.hints().general()).as(task.name()).hasSizeBetween(2, 3));
+        assertThat(hard).flatMap(task -> task.hints().general()).doesNotHaveDuplicates();
     }
 
     @Test
@@ -122,10 +131,12 @@ class TaskFileTest {
     @EnumSource(Week.class)
     void everyTaskLeadsToAStepOfItsChapter(Week week) throws IOException {
         for (Task task : TaskFile.of(week)) {
-            List<String> chapter = Files.readAllLines(StarterHarness.root().resolve(task.chapter()));
+            List<String> chapter = Files.readAllLines(
+                    StarterHarness.root().resolve(task.place().chapter()));
             assertThat(chapter)
                     .as("step of %s", task.name())
-                    .anyMatch(line -> line.matches("\\*\\*(Step )?" + task.step() + "[.:] .*"));
+                    .anyMatch(
+                            line -> line.matches("\\*\\*(Step )?" + task.place().step() + "[.:] .*"));
         }
     }
 
@@ -170,9 +181,9 @@ class TaskFileTest {
 
     @Test
     void testWithoutItsOwnHintShowsEverySentenceOfTheTasks() {
-        Task task = new Task("one", "One", "a.md", 1, "Flush first. Recover last.", Promise.P5, List.of("a.BTest#c"));
+        Task.Hints hints = new Task.Hints(List.of("Flush first. Recover last."), Map.of());
 
-        assertThat(task.hintFor("a.BTest#c")).isEqualTo("Flush first. Recover last.");
+        assertThat(hints.forTest("a.BTest#c")).isEqualTo("Flush first. Recover last.");
     }
 
     @ParameterizedTest
@@ -180,7 +191,7 @@ class TaskFileTest {
     void noFailedTestOfTheMainPathRevealsTheWholeHint(Week week) throws IOException {
         assertThat(TaskFile.of(week))
                 .filteredOn(task -> task.track() == Track.MAIN)
-                .allSatisfy(task -> assertThat(task.testHints()).containsOnlyKeys(task.tests()));
+                .allSatisfy(task -> assertThat(task.hints().byTest()).containsOnlyKeys(task.tests()));
     }
 
     @Test
@@ -189,7 +200,7 @@ class TaskFileTest {
             assertThat(TaskFile.of(week))
                     .filteredOn(task -> task.name().startsWith("simple-"))
                     .isNotEmpty()
-                    .allSatisfy(task -> assertThat(task.testHints()).containsOnlyKeys(task.tests()));
+                    .allSatisfy(task -> assertThat(task.hints().byTest()).containsOnlyKeys(task.tests()));
         }
     }
 }

@@ -81,8 +81,8 @@ class TaskLists {
         List<String> lines = new ArrayList<>();
         for (String test : ordered) {
             lines.add("  " + test);
-            if (task.testHints().containsKey(test)) {
-                lines.add("    " + task.hintFor(test));
+            if (task.hints().byTest().containsKey(test)) {
+                lines.add("    " + task.hints().forTest(test));
             }
         }
         return lines;

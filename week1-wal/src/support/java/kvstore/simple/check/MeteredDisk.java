@@ -9,7 +9,7 @@ import kvstore.io.ForwardingDisk;
 import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
 
-/** Counts the bytes that a store reads, and enforces the precondition of {@link #openLog}, as a real disk cannot. */
+/** Counts the bytes that a store reads, and enforces the rules of the contract that a real disk cannot. */
 final class MeteredDisk extends ForwardingDisk {
     private final SimulatedDisk simulated;
     private final Set<Path> filesRead = new HashSet<>();
@@ -29,6 +29,14 @@ final class MeteredDisk extends ForwardingDisk {
         int count = filesRead.size();
         filesRead.clear();
         return count;
+    }
+
+    @Override
+    public AppendFile create(Path file) throws IOException {
+        if (!Fixtures.DATA.equals(file.getParent())) {
+            throw new IllegalArgumentException("a file must be directly in the store's directory: file=" + file);
+        }
+        return disk.create(file);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import kvstore.CorruptionException;
 import kvstore.io.AppendFile;
@@ -123,6 +124,28 @@ public final class StoreContract {
             }
             trial.close();
         });
+    }
+
+    /** Checks that no call creates a thread, although the workload flushes, merges and recovers. */
+    public void checkNoThreads() throws IOException {
+        AtomicBoolean created = new AtomicBoolean();
+        // A new thread copies this variable in its constructor. Unlike a count of threads, that ignores other tests.
+        ThreadLocal<Boolean> inherited = new InheritableThreadLocal<>() {
+            @Override
+            protected Boolean childValue(Boolean parent) {
+                created.set(true);
+                return parent;
+            }
+        };
+        inherited.set(true);
+        try {
+            completed(script(LONG_SCRIPT + ", " + MERGING_SCRIPT, 400));
+        } finally {
+            inherited.remove();
+        }
+        if (created.get()) {
+            throw new AssertionError("the store must work in the calling thread, but has created another");
+        }
     }
 
     /** Cuts the power after each disk operation, and checks what recovery finds. */

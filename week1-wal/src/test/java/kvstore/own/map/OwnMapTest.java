@@ -24,6 +24,11 @@ class OwnMapTest {
     }
 
     @Test
+    void storeStartsNoThread() throws IOException {
+        contract.checkNoThreads();
+    }
+
+    @Test
     void writeWithoutSyncIsCheap() throws IOException {
         bounds().checkCostOfWrites();
     }

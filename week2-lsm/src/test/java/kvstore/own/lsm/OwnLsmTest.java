@@ -24,6 +24,11 @@ class OwnLsmTest {
     }
 
     @Test
+    void storeStartsNoThread() throws IOException {
+        contract.checkNoThreads();
+    }
+
+    @Test
     void writeWithoutSyncIsCheap() throws IOException {
         bounds().checkCostOfWrites();
     }

@@ -25,6 +25,11 @@ class OwnLeveledTest {
     }
 
     @Test
+    void storeStartsNoThread() throws IOException {
+        contract.checkNoThreads();
+    }
+
+    @Test
     void boundsOfWeek2Hold() throws IOException {
         new StoreBounds(creator, Setting.seed()).checkCostOfWrites();
         new StoreBounds(creator, Setting.seed()).checkMemory();
