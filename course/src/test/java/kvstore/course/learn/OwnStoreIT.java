@@ -75,7 +75,7 @@ class OwnStoreIT {
     void redisWritesThroughOwnServerRaftAndEngineSurviveTheLeader() throws Exception {
         student.solve(WEEK1, WEEK2, WEEK3, WEEK4, WEEK7, WEEK8);
         trace(WEEK1, "simple/log/WriteAheadLog", "simple-append");
-        trace(WEEK2, "simple/lsm/SimpleLsm", "simple-flush");
+        trace(WEEK2, "simple/lsm/BackgroundLsm", "simple-freeze");
         trace(WEEK3, "simple/leveled/Bloom", "simple-bloom");
         trace(WEEK4, "simple/server/Server", "simple-server");
         trace(WEEK7, "raft/Follower", "append");
