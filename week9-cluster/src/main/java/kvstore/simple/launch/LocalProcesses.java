@@ -2,7 +2,6 @@ package kvstore.simple.launch;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,7 +82,7 @@ public final class LocalProcesses {
     /** Adds the router, on the first port. Its groups must follow, named {@code g1} and so on. */
     public void addRouter(Program program) throws IOException {
         Path lock = invocation.directory().resolve(ROUTER).resolve("lock");
-        hasGroups = Files.isDirectory(lock);
+        hasGroups = RealDisk.instance().isDirectory(lock);
         for (int group = 1; group <= Groups.COUNT; group++) {
             hasGroups |= ClusterFile.isIn(invocation.directory().resolve("g" + group));
         }
