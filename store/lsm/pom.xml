@@ -11,7 +11,7 @@
   <name>Store: the engine lsm</name>
 
   <properties>
-    <!-- Threads race on the skip list here. -->
+    <!-- Threads race on the memtable here. -->
     <test.jvm.args>${races.jvm.args}</test.jvm.args>
   </properties>
 

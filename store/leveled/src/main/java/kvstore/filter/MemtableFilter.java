@@ -5,15 +5,14 @@ import java.lang.invoke.VarHandle;
 import kvstore.memtable.MembershipFilter;
 
 /**
- * A concurrent Bloom filter over the keys of a memtable. Most lookups are for keys that are not in the memtable. A skip
- * list search takes about six cache misses to establish that, and this filter takes one. With a concurrent writer, read
- * throughput rises by about half.
+ * A Bloom filter over the keys of a memtable. Most lookups are for keys that are not in the memtable. A search
+ * visits four pages of the index to establish that, and this filter reads one word.
  *
  * <p>All bits of a key are in one 64-bit word (a blocked filter; Putze, Sanders, Singler: Cache-, Hash- and
- * Space-Efficient Bloom Filters, 2007), so adding a key is a single atomic operation. The false positive rate is higher
+ * Space-Efficient Bloom Filters, 2007), so adding a key is a single write. The false positive rate is higher
  * than that of a standard filter, but this filter is never persisted and need not be compact.
  *
- * <p><b>Threads.</b> Thread-safe.
+ * <p><b>Threads.</b> One thread at a time adds keys, and any number query.
  */
 public final class MemtableFilter implements MembershipFilter {
     /** Memtable bytes per 64-bit filter word. With 100-byte values, this gives 19 bits per key. */
@@ -32,10 +31,7 @@ public final class MemtableFilter implements MembershipFilter {
     public void add(byte[] key, int offset, int length) {
         long hash = KeyHash.hash(key, offset, length);
         int word = word(hash);
-        long bits = bits(hash);
-        if (((long) WORDS.getAcquire(words, word) & bits) != bits) {
-            WORDS.getAndBitwiseOr(words, word, bits);
-        }
+        WORDS.setRelease(words, word, words[word] | bits(hash));
     }
 
     @Override

@@ -3,30 +3,19 @@ package kvstore.filter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.IntStream;
 import kvstore.memtable.Memtable;
 import org.junit.jupiter.api.Test;
 
 class MemtableFilterTest {
-    private static final int THREADS = 4;
     private static final int KEYS = 20_000;
 
     @Test
-    void concurrentAddsCauseNoFalseNegatives() throws InterruptedException {
-        MemtableFilter filter = new MemtableFilter(1 << 16); // small, so threads contend for its words
-        List<Thread> threads = new ArrayList<>();
-        for (int t = 0; t < THREADS; t++) {
-            int first = t * KEYS;
-            threads.add(new Thread(() -> IntStream.range(first, first + KEYS).forEach(i -> add(filter, i))));
-        }
-        threads.forEach(Thread::start);
-        for (Thread thread : threads) {
-            thread.join();
-        }
+    void anAddedKeyIsNeverRuledOut() {
+        MemtableFilter filter = new MemtableFilter(1 << 16); // small, so that keys share its words
+        IntStream.range(0, KEYS).forEach(i -> add(filter, i));
 
-        assertThat(IntStream.range(0, THREADS * KEYS)).allMatch(i -> filter.mayContain(key(i)));
+        assertThat(IntStream.range(0, KEYS)).allMatch(i -> filter.mayContain(key(i)));
     }
 
     @Test

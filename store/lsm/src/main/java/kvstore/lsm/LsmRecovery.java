@@ -3,15 +3,12 @@ package kvstore.lsm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import kvstore.codec.OperationCursor;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.io.Closing;
 import kvstore.memtable.Memtable;
-import kvstore.memtable.MemtableLoader;
-import kvstore.memtable.VersionSink;
 import kvstore.wal.LogChain;
 import kvstore.wal.LogWriter;
 import kvstore.wal.ReadResult;
@@ -31,11 +28,10 @@ final class LsmRecovery {
     private final DataDirectory directory;
     private final TableLayer tables;
     private final LogFiles logs;
-    private final List<MemtableLoader> loaders = new ArrayList<>();
+    private final List<Memtable> memtables = new ArrayList<>();
     private final List<Long> numbers = new ArrayList<>();
     private final List<Long> lastOperations = new ArrayList<>();
     private @Nullable LogWriter begunLog;
-    private @Nullable MemtableRebuilder linking;
 
     /**
      * The result of recovery.
@@ -77,14 +73,13 @@ final class LsmRecovery {
     private Recovered recoverAll() throws IOException {
         LogChain.Outcome outcome =
                 LogChain.replay(directory.disk(), logs.needed(), tables.durableOperation(), new IntoMemtables());
-        linking = MemtableRebuilder.begin(loaders);
         tables.makeDurable();
         for (long obsolete : logs.obsolete()) {
             directory.delete(FileNames.sealedLog(obsolete));
         }
         LogWriter log = makeDurable(outcome);
         tables.recovered(log.nextSequence() - 1);
-        Memtable active = log.number() == lastNumber() ? memtable(numbers.size() - 1) : tables.newMemtable();
+        Memtable active = log.number() == lastNumber() ? memtables.getLast() : tables.newMemtable();
         return new Recovered(active, log, outcome.tornTailBytes());
     }
 
@@ -132,7 +127,7 @@ final class LsmRecovery {
 
     private void flushSealed(int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            tables.add(memtable(i), numbers.get(i), lastOperations.get(i), after -> {});
+            tables.add(memtables.get(i), numbers.get(i), lastOperations.get(i), after -> {});
         }
     }
 
@@ -146,24 +141,19 @@ final class LsmRecovery {
         return numbers.getLast();
     }
 
-    /** Returns the memtable of the replayed log at this index. */
-    private Memtable memtable(int index) {
-        return Objects.requireNonNull(linking, "no log was read yet").get(index);
-    }
-
-    /** Collects each log's operations in a loader. The memtables are built after all logs have been read. */
+    /** Replays each log into a memtable of its own. */
     private final class IntoMemtables implements LogChain.Handler {
         @Override
         public void begin(long logNumber) throws IOException {
             logs.checkNumber(numbers.size(), logNumber);
             lastOperations.add(lastOperations.isEmpty() ? 0 : lastOperations.get(numbers.size() - 1));
             numbers.add(logNumber);
-            loaders.add(new MemtableLoader());
+            memtables.add(new Memtable()); // no filter: filling one would slow down every open
         }
 
         @Override
         public void batch(ReadResult.Batch batch) {
-            apply(loaders.getLast(), batch.sequence(), batch.operations());
+            apply(memtables.getLast(), batch.sequence(), batch.operations());
             lastOperations.set(lastOperations.size() - 1, batch.sequence() + batch.count() - 1);
         }
 
@@ -174,7 +164,7 @@ final class LsmRecovery {
     }
 
     /** Adds a batch to a memtable, assigning consecutive sequence numbers to its operations. */
-    static void apply(VersionSink memtable, long firstSequence, OperationCursor operation) {
+    static void apply(Memtable memtable, long firstSequence, OperationCursor operation) {
         long sequence = firstSequence;
         while (operation.next()) {
             byte[] bytes = operation.bytes();

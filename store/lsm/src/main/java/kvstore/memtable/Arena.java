@@ -27,9 +27,7 @@ import kvstore.base.MemoryPlan;
  * with allocations just larger than a full chunk, this wastes half of the address space, so almost 2 GiB of values
  * always fit. An allocation that does not fit is rejected.
  *
- * <p><b>Threads.</b> An allocation is one compare-and-set; opening a chunk takes a lock. {@code next} moves into a new
- * chunk before {@code limit} does, and {@code allocate} reads {@code limit} first. It may therefore see a limit that is
- * too small and recheck under the lock, but never the limit of a later chunk than that of {@code next}.
+ * <p><b>Threads.</b> One thread at a time allocates. Any thread may read the sizes.
  */
 abstract class Arena {
     static final int FIRST_CHUNK_BYTES = 512;
@@ -50,16 +48,13 @@ abstract class Arena {
 
     /** First free address in the open chunk. Increases monotonically. */
     private final AtomicLong next;
-    /** End of the open chunk. Increases monotonically; written under the lock. */
-    private volatile long limit;
-    /** End address of the last chunk, where the next one starts. Guarded by this. */
+    /** End of the open chunk. */
+    private long limit;
+    /** End address of the last chunk, where the next one starts. */
     private long end;
-    /** Total length of all chunks, in units. Guarded by this. */
-    private long heldUnits;
-    /**
-     * Difference between {@code next} and the units used, due to addresses not backed by memory. Written under the
-     * lock.
-     */
+    /** Total length of all chunks, in units. */
+    private volatile long heldUnits;
+    /** Difference between {@code next} and the units used, due to addresses not backed by memory. */
     private volatile long unheld;
 
     Arena(int unitBytes) {
@@ -72,7 +67,7 @@ abstract class Arena {
         this.unheld = end;
     }
 
-    /** Allocates the array of a chunk and registers it for the address. Called under the lock. */
+    /** Allocates the array of a chunk and registers it for the address. */
     abstract void addChunk(int address, int units);
 
     /** Returns the full chunks to their {@link ChunkPool}. No address of this arena may be used afterwards. */
@@ -87,35 +82,29 @@ abstract class Arena {
         if (units > fullChunk - header) {
             return ownChunk(units);
         }
-        while (true) {
-            long room = limit;
-            long address = next.get();
-            if (units > room - address) {
-                openChunk(units);
-            } else if (next.compareAndSet(address, address + units)) {
-                return (int) address;
-            }
+        if (units > limit - next.getPlain()) {
+            openChunk(units);
         }
+        long address = next.getPlain();
+        next.setRelease(address + units);
+        return (int) address;
     }
 
     /** Returns the heap usage of the chunks, excluding array headers. */
-    final synchronized long memoryBytes() {
+    final long memoryBytes() {
         return heldUnits * unitBytes;
     }
 
     /**
-     * Returns the bytes allocated, including the skipped ends of chunks. Lock-free, because every write calls it; a
-     * chunk that another thread is opening may be counted as used early.
+     * Returns the bytes allocated, including the skipped ends of chunks. A chunk that another thread is opening may be
+     * counted as used early.
      */
     final long usedBytes() {
         long without = unheld; // read before 'next', so that the difference is never negative
         return (next.get() - without) * unitBytes;
     }
 
-    private synchronized void openChunk(int units) {
-        if (units <= limit - next.get()) {
-            return; // another thread has already opened a chunk
-        }
+    private void openChunk(int units) {
         long start = end;
         while (length(start) < units) {
             start *= 2; // skip a chunk that is too small; it takes no memory
@@ -132,7 +121,7 @@ abstract class Arena {
         return start < fullChunk / 2 ? (int) start : (int) Math.min(start, fullChunk) - header;
     }
 
-    private synchronized int ownChunk(int units) {
+    private int ownChunk(int units) {
         long start = Math.max(end, fullChunk);
         long addresses = ((long) units + fullChunk - 1) / fullChunk * fullChunk;
         hold(start, units, addresses);
@@ -140,6 +129,7 @@ abstract class Arena {
         return (int) start;
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread allocates
     private void hold(long start, int units, long addresses) {
         long newEnd = start + addresses;
         if (newEnd > ADDRESSES) {

@@ -6,7 +6,7 @@ import kvstore.codec.Varint;
 
 /**
  * An arena of values, each prefixed with its length as a varint. Values are immutable and need no atomic access: the
- * skip list publishes them together with their address (see the threading notes of {@link IntArena}).
+ * index publishes them together with their address (see the threading notes of {@link IntArena}).
  */
 final class ByteArena extends Arena {
     private static final int FULL_SHIFT = Integer.numberOfTrailingZeros(FULL_CHUNK_BYTES);

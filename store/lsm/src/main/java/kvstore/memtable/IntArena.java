@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * An arena of zero-filled ints, for all data that threads link concurrently. Java supports atomic access to the
+ * An arena of zero-filled ints, for all data that is linked while other threads read it. Java supports atomic access to the
  * elements of an {@code int[]}, but not to ints within a {@code byte[]}.
  *
  * <p><b>Threads.</b> Chunks are looked up through a plain field. That is safe because a thread that reads an address
@@ -55,10 +55,9 @@ final class IntArena extends Arena {
         return (int) ELEMENT.getAcquire(chunk, index);
     }
 
-    /** Atomically sets the value, with release semantics, if the current value is as expected. */
-    boolean compareAndSet(int address, int expected, int value) {
+    void setRelease(int address, int value) {
         int[] chunk = chunk(address);
-        return ELEMENT.compareAndSet(chunk, index(chunk, address), expected, value);
+        ELEMENT.setRelease(chunk, index(chunk, address), value);
     }
 
     @Override
@@ -72,7 +71,7 @@ final class IntArena extends Arena {
         }
         int[] reused = POOL.poll(units);
         if (reused != null) {
-            Arrays.fill(reused, 0); // a new node's links must be null
+            Arrays.fill(reused, 0); // a first version links to no older one
         }
         chunks[slot] = reused == null ? new int[units] : reused;
     }

@@ -60,36 +60,24 @@ final class KeyWords {
         return length - wordsLength;
     }
 
-    /** Compares two packed keys. */
-    static int compare(int[] left, int leftAt, int leftLength, int[] right, int rightAt, int rightLength) {
-        int leftCount = count(leftLength);
-        int rightCount = count(rightLength);
-        int mismatch = Arrays.mismatch(left, leftAt, leftAt + leftCount, right, rightAt, rightAt + rightCount);
-        return mismatch < 0 || mismatch == Math.min(leftCount, rightCount)
-                ? leftLength - rightLength
-                : Integer.compareUnsigned(left[leftAt + mismatch], right[rightAt + mismatch]);
+    /** Returns the length of the common prefix of two packed keys, of which the shorter has this many bytes. */
+    static int commonBytes(int[] left, int leftAt, int[] right, int rightAt, int length) {
+        int count = count(length);
+        int word = Arrays.mismatch(left, leftAt, leftAt + count, right, rightAt, rightAt + count);
+        if (word < 0) {
+            return length;
+        }
+        int equalBits = Integer.numberOfLeadingZeros(left[leftAt + word] ^ right[rightAt + word]);
+        return Math.min(length, 4 * word + equalBits / Byte.SIZE);
     }
 
-    /**
-     * Compares the start of a key, padded with zeros, with a packed prefix. A nonzero result also gives the key's order
-     * relative to every key with that prefix.
-     */
-    static int compareBeginning(byte[] key, int offset, int length, int[] words) {
-        for (int i = 0; i < words.length; i++) {
-            int left = word(key, offset, length, i);
-            if (left != words[i]) {
-                return Integer.compareUnsigned(left, words[i]);
-            }
-        }
-        return 0;
-    }
-
-    /** Returns word {@code i} of a key, or 0 beyond its end. */
-    private static int word(byte[] key, int offset, int length, int i) {
-        if (4 * i + 4 <= length) {
-            return (int) BIG_ENDIAN.get(key, offset + 4 * i);
-        }
-        return 4 * i < length ? tail(key, offset, length) : 0;
+    /** Returns four bytes of a packed key from an offset on, padded with zeros. */
+    static int slice(int[] words, int at, int length, int offset) {
+        int first = offset >>> 2;
+        int count = count(length);
+        long upper = first < count ? words[at + first] : 0;
+        long lower = first + 1 < count ? Integer.toUnsignedLong(words[at + first + 1]) : 0;
+        return (int) ((upper << Integer.SIZE | lower) >>> (Integer.SIZE - Byte.SIZE * (offset & 3)));
     }
 
     /** Packs the last one to three bytes of a key whose length is not a multiple of four. */

@@ -2,9 +2,9 @@ package kvstore.memtable;
 
 /**
  * An approximate membership filter, such as a Bloom filter, that rules out most absent keys faster than a memtable
- * search. Week 2 uses only {@link #NONE}; a later week adds an implementation.
+ * search. The engine {@code lsm} uses only {@link #NONE}.
  *
- * <p><b>Threads.</b> Thread-safe. A key is visible to all queries that start after {@link #add} has returned.
+ * <p><b>Threads.</b> One thread at a time adds keys. A key is visible to all queries that start after {@link #add} has returned.
  */
 public interface MembershipFilter {
     /** A filter that rules out no key. */

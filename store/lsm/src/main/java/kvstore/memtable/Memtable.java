@@ -1,11 +1,10 @@
 package kvstore.memtable;
 
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.explain.Trace;
-import kvstore.io.internal.BackgroundThreads;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.RangeMask;
 import kvstore.sorted.RangeTombstones;
@@ -19,28 +18,28 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Reads</b> specify a sequence number and see the newest version of each key at or below it. Concurrent inserts
  * of later versions do not affect them.
  *
- * <p><b>Memory.</b> Keys and links are stored in one arena, values in another (see {@code Arena}). A put copies its
- * arguments and allocates only an occasional chunk; a get allocates the value that it returns. The overhead is about 34
- * bytes per entry. A new memtable holds 512 bytes.
+ * <p><b>Memory.</b> Keys and versions are stored in one arena, values in another (see {@code Arena}). A put copies its
+ * arguments, and allocates only an occasional chunk or page of the index; a get allocates the value that it returns. The
+ * overhead is about 38 bytes per entry.
  *
  * <p><b>Limits.</b> The capacity is at least almost 2 GiB for values, and larger for keys.
  *
- * <p><b>Threads.</b> Thread-safe. An operation is visible to all reads that start after it has returned. Cursors are
- * not thread-safe.
+ * <p><b>Threads.</b> One thread at a time writes, and any number read. An operation is visible to all reads that start
+ * after it has returned. Cursors are not thread-safe.
  *
  * @see kvstore.simple.lsm.MemTable the simple version, to read first
  */
-public final class Memtable implements VersionSink {
-    private static final int DEFAULT_SEED = 1990;
-    private static final Executor LANE_THREADS = BackgroundThreads.named("kvstore-lane");
-
+public final class Memtable {
     private final IntArena words = new IntArena();
     private final ByteArena values = new ByteArena();
     private final MemtableRanges ranges = new MemtableRanges();
-    private final SkipList list;
-    private final ReadLane lane;
+    private final Entries entries = new Entries(words);
+    private final KeyTree tree = new KeyTree(entries);
     private final MembershipFilter filter;
     private final AtomicInteger references = new AtomicInteger();
+
+    // Only the writer changes this count, so it needs no atomic increment.
+    private final AtomicLong inserts = new AtomicLong();
 
     public Memtable() {
         this(MembershipFilter.NONE);
@@ -48,37 +47,35 @@ public final class Memtable implements VersionSink {
 
     /** Creates a memtable that consults a filter before each lookup. The filter must be empty and not shared. */
     public Memtable(MembershipFilter filter) {
-        this(DEFAULT_SEED, filter, LANE_THREADS);
-    }
-
-    /** Creates a memtable whose random node heights derive from the given seed. */
-    Memtable(long seed) {
-        this(seed, MembershipFilter.NONE, LANE_THREADS);
-    }
-
-    Memtable(long seed, MembershipFilter filter, Executor laneThreads) {
-        this.list = new SkipList(words, seed);
-        this.lane = new ReadLane(list, values, task -> runRetained(task, laneThreads));
         this.filter = filter;
     }
 
-    @Override
+    /**
+     * Adds a version. The sequence numbers of a key may arrive in any order, but must be unique.
+     *
+     * @throws IllegalArgumentException if the key is empty or longer than {@link Limits#MAX_KEY_BYTES}
+     * @throws IllegalStateException if the memtable's capacity is exhausted, in which case it is unchanged
+     */
     public void put(
             long sequence, byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
         checkKey(keyLength);
-        filter.add(key, keyOffset, keyLength);
-        list.insert(sequence, key, keyOffset, keyLength, values.add(value, valueOffset, valueLength));
+        insert(sequence, key, keyOffset, keyLength, values.add(value, valueOffset, valueLength));
         ranges.put(sequence, key, keyOffset, keyLength);
     }
 
-    @Override
+    /** Like {@link #put}, but adds a tombstone. */
     public void delete(long sequence, byte[] key, int keyOffset, int keyLength) {
         checkKey(keyLength);
-        filter.add(key, keyOffset, keyLength);
-        list.insert(sequence, key, keyOffset, keyLength, Versions.TOMBSTONE);
+        insert(sequence, key, keyOffset, keyLength, Versions.TOMBSTONE);
     }
 
-    @Override
+    private void insert(long sequence, byte[] key, int keyOffset, int keyLength, int value) {
+        filter.add(key, keyOffset, keyLength);
+        tree.insert(sequence, key, keyOffset, keyLength, value);
+        inserts.setRelease(inserts.getPlain() + 1);
+    }
+
+    /** Adds a range tombstone. From the first one on, all operations must be added in sequence number order. */
     public void deleteRange(long sequence, KeyRange range) {
         ranges.delete(sequence, range);
     }
@@ -107,11 +104,10 @@ public final class Memtable implements VersionSink {
             MemtableSteps.ruledOut(trace);
             return null;
         }
-        ExpressLane express = lane.get();
-        int node = list.find(key, express);
-        byte[] answer = node == 0 ? null : newest(node, sequence);
+        int entry = tree.find(key);
+        byte[] answer = entry == Entries.NONE ? null : newest(entry, sequence);
         if (trace != null) {
-            MemtableSteps.searched(trace, list, express, key, node, answer);
+            MemtableSteps.searched(trace, isEmpty() ? 0 : tree.height(), entry, answer);
         }
         return answer;
     }
@@ -122,17 +118,17 @@ public final class Memtable implements VersionSink {
         if (deletedAt == RangeTombstones.UNCOVERED) {
             return false;
         }
-        int node = list.find(key, lane.get());
-        int version = node == 0 ? 0 : list.versions().newest(list.nodes().versions(node), sequence);
-        return version == 0 || list.versions().sequence(version) < deletedAt;
+        int entry = tree.find(key);
+        int version = entry == Entries.NONE ? 0 : entries.newest(entry, sequence);
+        return version == 0 || entries.versions().sequence(version) < deletedAt;
     }
 
-    private byte @Nullable [] newest(int node, long sequence) {
-        int version = list.versions().newest(list.nodes().versions(node), sequence);
+    private byte @Nullable [] newest(int entry, long sequence) {
+        int version = entries.newest(entry, sequence);
         if (version == 0) {
             return null;
         }
-        int value = list.versions().value(version);
+        int value = entries.versions().value(version);
         return value == Versions.TOMBSTONE ? Tombstone.MARK : values.get(value);
     }
 
@@ -144,7 +140,7 @@ public final class Memtable implements VersionSink {
         return scan(range, sequence, false);
     }
 
-    /** Like {@link #ascending}, in descending order. Slower, because each step is a short search. */
+    /** Like {@link #ascending}, in descending order. */
     public EntryCursor descending(KeyRange range, long sequence) {
         return scan(range, sequence, true);
     }
@@ -161,9 +157,7 @@ public final class Memtable implements VersionSink {
     }
 
     private MemtableCursor open(KeyRange range, long sequence, boolean descending) {
-        return descending
-                ? new DescendingCursor(list, lane, values, range, sequence)
-                : new AscendingCursor(list, lane, values, range, sequence);
+        return new MemtableCursor(tree, entries, values, range, descending, sequence);
     }
 
     /** Returns the union of the ranges deleted up to the sequence number. They hide all entries of older sources. */
@@ -188,30 +182,9 @@ public final class Memtable implements VersionSink {
         }
     }
 
-    /** Runs a task that a read has started, and that may outlive both that read and the flush. */
-    private void runRetained(Runnable task, Executor threads) {
-        if (references.get() == 0) { // never retained, so never recycled
-            threads.execute(task);
-            return;
-        }
-        retain(); // if the task cannot start, the garbage collector frees the memory instead
-        threads.execute(() -> {
-            try {
-                task.run();
-            } finally {
-                release();
-            }
-        });
-    }
-
     /** Returns the heap usage of the memtable, which grows in whole chunks. */
     public long memoryBytes() {
-        return words.memoryBytes()
-                + values.memoryBytes()
-                + list.laneBytes()
-                + lane.memoryBytes()
-                + ranges.bytes()
-                + filter.memoryBytes();
+        return words.memoryBytes() + values.memoryBytes() + tree.grownBytes() + ranges.bytes() + filter.memoryBytes();
     }
 
     /**
@@ -219,36 +192,27 @@ public final class Memtable implements VersionSink {
      * full.
      */
     public long usedBytes() {
-        return words.usedBytes() + values.usedBytes() + ranges.bytes();
+        return words.usedBytes() + values.usedBytes() + tree.grownBytes() + ranges.bytes();
     }
 
     public boolean isEmpty() {
-        return list.isEmpty() && ranges.deletions() == 0;
+        return versions() == 0;
     }
 
-    /** Returns the number of operations inserted, including those in progress. */
+    /** Returns the number of operations inserted. */
     public long versions() {
-        return list.inserts() + ranges.deletions();
+        return inserts.get() + ranges.deletions();
     }
 
-    SkipList list() {
-        return list;
+    KeyTree tree() {
+        return tree;
     }
 
-    MemtableRanges ranges() {
-        return ranges;
+    Entries entries() {
+        return entries;
     }
 
-    ByteArena values() {
-        return values;
-    }
-
-    /** Checks the skip list's invariants; see {@link SkipListCheck}. There must be no concurrent writes. */
-    void verify() {
-        new SkipListCheck(list).run();
-    }
-
-    static void checkKey(int keyLength) {
+    private static void checkKey(int keyLength) {
         if (keyLength < 1 || keyLength > Limits.MAX_KEY_BYTES) {
             throw new IllegalArgumentException(
                     "a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes: keyBytes=" + keyLength);

@@ -1,82 +1,72 @@
 package kvstore.memtable;
 
+import kvstore.KeyRange;
 import kvstore.codec.Varint;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.RangeTombstones;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Base class of the cursors over a skip list at a sequence number. Keys are unpacked into a reused buffer; values are
- * exposed in place. Nodes are never removed, so concurrent inserts do not invalidate a cursor.
- */
-abstract class MemtableCursor extends EntryCursor {
+/** A cursor over a memtable at a sequence number. Keys are unpacked into a reused buffer; values are exposed in place. */
+final class MemtableCursor extends EntryCursor {
     private static final int TYPICAL_KEY_BYTES = 32;
 
-    final SkipList list;
-
+    private final Entries entries;
     private final ByteArena values;
+    private final EntryIterator iterator;
+    private final boolean descending;
+    private final byte @Nullable [] end;
     private final long sequence;
 
     private RangeTombstones deletedRanges = RangeTombstones.EMPTY;
-    private boolean started;
-    /** The current node; 0 at the end. */
-    private int node;
-
+    private boolean ended;
     private byte[] key = new byte[TYPICAL_KEY_BYTES];
 
-    MemtableCursor(SkipList list, ByteArena values, long sequence) {
-        this.list = list;
+    MemtableCursor(KeyTree tree, Entries entries, ByteArena values, KeyRange range, boolean descending, long sequence) {
+        this.entries = entries;
         this.values = values;
+        this.iterator = new EntryIterator(tree, entries, values, descending ? range.to() : range.from(), descending);
+        this.descending = descending;
+        this.end = descending ? range.from() : range.to();
         this.sequence = sequence;
     }
 
     /** Makes this cursor return a version as a tombstone if a range deletion has a higher sequence number. */
-    final MemtableCursor hiding(RangeTombstones bySequence) {
+    MemtableCursor hiding(RangeTombstones bySequence) {
         deletedRanges = bySequence;
         return this;
     }
 
-    /** Returns the first node in iteration order, or 0. */
-    abstract int first();
-
-    /** Returns the node after the current one in iteration order, or 0. */
-    abstract int after(int current);
-
-    /** Returns whether the node is still within the cursor's range. */
-    abstract boolean inRange(int candidate);
-
     @Override
-    public final boolean next() {
-        if (started && node == 0) {
-            return false;
-        }
-        node = started ? after(node) : first();
-        started = true;
-        while (node != 0 && inRange(node)) {
-            readKey();
-            int version = list.versions().newest(list.nodes().versions(node), sequence);
+    public boolean next() {
+        while (!ended) {
+            int entry = iterator.next();
+            ended = entry == Entries.NONE || isBeyondEnd(entry);
+            int version = ended ? 0 : entries.newest(entry, sequence);
             if (version != 0) {
+                key = entries.unpackKey(entry, key);
+                showKey(key, 0, entries.keyLength(entry));
                 readValue(
-                        isHidden(version) ? Versions.TOMBSTONE : list.versions().value(version));
+                        isHidden(version)
+                                ? Versions.TOMBSTONE
+                                : entries.versions().value(version));
                 return true;
             }
-            node = after(node);
         }
-        node = 0;
         return false;
     }
 
     /** Does nothing: the cursor holds no resources. */
     @Override
-    public final void close() {}
+    public void close() {}
+
+    private boolean isBeyondEnd(int entry) {
+        return end != null && entries.compare(end, 0, end.length, entry) > 0 == descending;
+    }
 
     private boolean isHidden(int version) {
         return !deletedRanges.isEmpty()
-                && deletedRanges.stampAt(key, 0, keyLength()) > list.versions().sequence(version);
-    }
-
-    private void readKey() {
-        key = list.nodes().unpackKey(node, key);
-        showKey(key, 0, list.nodes().keyLength(node));
+                && deletedRanges.stampAt(key, 0, keyLength())
+                        > entries.versions().sequence(version);
     }
 
     private void readValue(int address) {

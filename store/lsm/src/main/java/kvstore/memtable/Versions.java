@@ -14,7 +14,7 @@ package kvstore.memtable;
  * four bytes per version, about a fortieth of a 100-byte entry, and puts no limit on the range of sequence numbers in a
  * memtable.
  *
- * <p>The word that points to a version, in a node or in the next newer version, is its <em>link</em>. All other fields
+ * <p>The word that points to a version, in an entry or in the next newer version, is its <em>link</em>. All other fields
  * are written before the version is linked and never change. Sequence numbers decrease along the list. A read of the
  * latest state visits one version; a read of an older state also visits all newer versions.
  */
@@ -31,35 +31,32 @@ final class Versions {
         this.arena = arena;
     }
 
-    /** Initializes a newly allocated, unlinked version. */
-    void write(int version, long sequence, int value) {
-        int[] chunk = arena.chunk(version);
-        int at = IntArena.index(chunk, version);
+    /** Initializes a newly allocated version, whose chunk and index are already resolved. */
+    static void write(int[] chunk, int at, long sequence, int value) {
         chunk[at + SEQUENCE] = (int) (sequence >>> 32);
         chunk[at + SEQUENCE + 1] = (int) sequence;
         chunk[at + VALUE] = value;
     }
 
     /** Inserts a version, in sequence number order, into the list that starts at the given link. */
-    void insert(int firstLink, int version) {
-        long sequence = sequence(version);
+    void insert(int firstLink, long sequence, int value) {
         int link = firstLink;
-        while (true) {
-            int older = arena.getAcquire(link);
-            if (older != 0 && sequence(older) > sequence) {
-                link = older;
-                continue;
-            }
-            setOlder(version, older);
-            if (arena.compareAndSet(link, older, version)) {
-                return;
-            }
+        int older = arena.get(link);
+        while (older != 0 && sequence(older) > sequence) {
+            link = older;
+            older = arena.get(link);
         }
+        int version = arena.allocate(SIZE);
+        int[] chunk = arena.chunk(version);
+        int at = IntArena.index(chunk, version);
+        chunk[at] = older;
+        write(chunk, at, sequence, value);
+        arena.setRelease(link, version);
     }
 
-    /** Returns the newest version at or below the sequence number, or 0. */
-    int newest(int firstLink, long sequence) {
-        int version = arena.getAcquire(firstLink);
+    /** Returns the first version at or below the sequence number, from the given one on, or 0. */
+    int atOrBelow(int newest, long sequence) {
+        int version = newest;
         while (version != 0 && sequence(version) > sequence) {
             version = older(version);
         }
@@ -78,11 +75,5 @@ final class Versions {
 
     int value(int version) {
         return arena.get(version + VALUE);
-    }
-
-    /** Uses a plain write, because no other thread reads the version until it is linked. */
-    private void setOlder(int version, int older) {
-        int[] chunk = arena.chunk(version);
-        chunk[IntArena.index(chunk, version)] = older;
     }
 }

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.FutureTask;
-import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 
 class ArenaTest {
@@ -187,7 +184,7 @@ class ArenaTest {
         for (int i = 0; i < 300_000; i++) {
             int address = ints.allocate(1 + i % 7);
             addresses.add(address);
-            ints.compareAndSet(address, 0, i);
+            ints.setRelease(address, i);
         }
 
         for (int i = 0; i < addresses.size(); i++) {
@@ -202,49 +199,5 @@ class ArenaTest {
         assertThatThrownBy(() -> ints.allocate((Arena.FULL_CHUNK_BYTES - Arena.HEADER_BYTES) / 4 + 1))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThat(ints.memoryBytes()).isZero();
-    }
-
-    @Test
-    @LongTest
-    void concurrentAllocationsNeverOverlap() throws Exception {
-        IntArena ints = new IntArena();
-        CountDownLatch start = new CountDownLatch(1);
-        List<FutureTask<List<Integer>>> tasks = new ArrayList<>();
-        for (int thread = 1; thread <= 4; thread++) {
-            int mark = thread;
-            FutureTask<List<Integer>> task = new FutureTask<>(() -> {
-                start.await();
-                return allocateAndMark(ints, mark);
-            });
-            tasks.add(task);
-            new Thread(task).start();
-        }
-        start.countDown();
-
-        for (int thread = 1; thread <= 4; thread++) {
-            List<Integer> addresses = tasks.get(thread - 1).get();
-            for (int i = 0; i < addresses.size(); i++) {
-                for (int unit = 0; unit < size(i); unit++) {
-                    assertThat(ints.get(addresses.get(i) + unit) == thread).isTrue();
-                }
-            }
-        }
-    }
-
-    /** Allocates and marks blocks, asserting that every allocated unit is still zero. */
-    private static List<Integer> allocateAndMark(IntArena ints, int mark) {
-        List<Integer> addresses = new ArrayList<>();
-        for (int i = 0; i < 20_000; i++) {
-            int address = ints.allocate(size(i));
-            for (int unit = 0; unit < size(i); unit++) {
-                assertThat(ints.compareAndSet(address + unit, 0, mark)).isTrue();
-            }
-            addresses.add(address);
-        }
-        return addresses;
-    }
-
-    private static int size(int i) {
-        return i % 1000 == 999 ? 20_000 : 1 + i % 7;
     }
 }

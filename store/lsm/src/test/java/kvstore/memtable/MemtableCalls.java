@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.List;
 import kvstore.KeyRange;
+import kvstore.sorted.EntryCursor;
 import kvstore.sorted.Tombstone;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Memtable operations for Lincheck to interleave. There are few keys, to cause contention: two differ only by a
  * trailing zero byte, and the third is long. Values are long too, so new chunks are allocated during a scenario.
+ * Other keys follow them, so that the first new key moves a whole leaf, and the second splits it.
  */
 @Param(name = "key", gen = IntGen.class, conf = "0:2")
 @Param(name = "number", gen = DistinctNumbers.class)
@@ -25,6 +27,8 @@ public class MemtableCalls {
     /** Number of versions of key 1 that are preloaded, with consecutive numbers. */
     static final int BEFORE = 3;
 
+    static final int KEYS_BEFORE = Page.SLOTS - 2;
+
     private static final int VALUE_BYTES = 150;
 
     private final Memtable memtable = new Memtable();
@@ -34,9 +38,12 @@ public class MemtableCalls {
         for (int number = 1; number <= BEFORE; number++) {
             harness.put(sequence(number), KEYS.get(1), value(number));
         }
+        for (int other = 1; other < KEYS_BEFORE; other++) {
+            harness.put(sequence(1), "c" + other, "");
+        }
     }
 
-    @Operation
+    @Operation(nonParallelGroup = "writer")
     public void put(@Param(name = "number") int number, @Param(name = "key") int key) {
         write(harness, number, KEYS.get(key));
     }
@@ -46,7 +53,7 @@ public class MemtableCalls {
         into.put(sequence(number), key, value(number));
     }
 
-    @Operation
+    @Operation(nonParallelGroup = "writer")
     public void delete(@Param(name = "number") int number, @Param(name = "key") int key) {
         harness.delete(sequence(number), KEYS.get(key));
     }
@@ -68,17 +75,25 @@ public class MemtableCalls {
      */
     @Operation
     public int entriesBefore() throws IOException {
-        return harness.ascending(KeyRange.all(), sequence(BEFORE)).size();
+        return count(memtable.ascending(KeyRange.all(), sequence(BEFORE)));
     }
 
     @Operation
     public int entriesBeforeBackwards() throws IOException {
-        return harness.descending(KeyRange.all(), sequence(BEFORE)).size();
+        return count(memtable.descending(KeyRange.all(), sequence(BEFORE)));
+    }
+
+    private static int count(EntryCursor cursor) throws IOException {
+        int count = 0;
+        while (cursor.next()) {
+            count++;
+        }
+        return count;
     }
 
     @Validate
     public void everyInvariantHolds() {
-        memtable.verify();
+        TreeCheck.run(memtable);
     }
 
     /** Returns an even sequence number, leaving the one below it unused. */

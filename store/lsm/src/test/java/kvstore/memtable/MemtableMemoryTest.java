@@ -8,8 +8,6 @@ import java.util.Random;
 import kvstore.Limits;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @LongTest
 class MemtableMemoryTest {
@@ -17,9 +15,9 @@ class MemtableMemoryTest {
     private final MemtableHarness harness = new MemtableHarness(memtable);
 
     @Test
-    void aFreshMemtableHolds512Bytes() {
-        assertThat(memtable.memoryBytes()).isEqualTo(512);
-        assertThat(memtable.usedBytes()).isLessThanOrEqualTo(100);
+    void aFreshMemtableHoldsNoChunk() {
+        assertThat(memtable.memoryBytes()).isZero();
+        assertThat(memtable.usedBytes()).isZero();
     }
 
     @Test
@@ -28,18 +26,6 @@ class MemtableMemoryTest {
         harness.delete(2, "user:1");
 
         assertThat(memtable.memoryBytes()).isEqualTo(1024);
-    }
-
-    /** The seed determines the tower heights. */
-    @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2, 3, -1, Long.MIN_VALUE, Long.MAX_VALUE})
-    void theFirstEntriesFitWithAnySeed(long seed) {
-        Memtable seeded = new Memtable(seed);
-        MemtableHarness entries = new MemtableHarness(seeded);
-        entries.put(1, "user:1", "{\"name\":\"Alice\",\"age\":30}");
-        entries.delete(2, "user:1");
-
-        assertThat(seeded.memoryBytes()).isEqualTo(1024);
     }
 
     @Test
@@ -57,7 +43,7 @@ class MemtableMemoryTest {
             used += grown;
             assertThat(used).isLessThanOrEqualTo(memtable.memoryBytes());
         }
-        memtable.verify();
+        TreeCheck.run(memtable);
     }
 
     @Test
@@ -74,12 +60,12 @@ class MemtableMemoryTest {
     }
 
     @Test
-    void overheadPerEntryIsAboutThirtyBytes() {
+    void overheadPerEntryIsAboutThirtyFourBytes() {
         byte[] value = new byte[100];
         for (int i = 0; i < 50_000; i++) {
             harness.put(i, String.format("%016d", i).getBytes(UTF_8), value);
         }
 
-        assertThat(memtable.usedBytes() / 50_000 - 116).isBetween(28L, 32L);
+        assertThat(memtable.usedBytes() / 50_000 - 116).isBetween(32L, 35L);
     }
 }

@@ -32,10 +32,10 @@ public final class MemtableModel {
     }
 
     public int entriesBefore() {
-        return 1;
+        return MemtableCalls.KEYS_BEFORE;
     }
 
     public int entriesBeforeBackwards() {
-        return 1;
+        return MemtableCalls.KEYS_BEFORE;
     }
 }

@@ -31,7 +31,7 @@ class MemtableModelTest {
 
     private final long seed = Setting.seed();
     private final Random random = new Random(seed);
-    private final Memtable memtable = new Memtable(seed);
+    private final Memtable memtable = new Memtable();
     private final MemtableHarness harness = new MemtableHarness(memtable);
     private final NavigableModel model = new NavigableModel();
 
@@ -46,7 +46,7 @@ class MemtableModelTest {
             }
         }
 
-        memtable.verify();
+        TreeCheck.run(memtable);
         assertThat(memtable.versions()).as("seed %d", seed).isEqualTo(OPERATIONS);
         checkScan(KeyRange.all(), OPERATIONS);
         checkScan(KeyRange.all(), OPERATIONS / 3);
@@ -109,7 +109,7 @@ class MemtableModelTest {
         return numbers;
     }
 
-    /** Returns sequence numbers slightly out of order, as concurrent writers produce them. */
+    /** Returns sequence numbers slightly out of order. */
     private List<Integer> shuffledInShortStretches() {
         List<Integer> sequences = new ArrayList<>();
         for (int from = 0; from < OPERATIONS; from += 20) {

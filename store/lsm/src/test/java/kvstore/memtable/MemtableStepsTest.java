@@ -10,7 +10,7 @@ import kvstore.explain.Trace;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @LongTest
 class MemtableStepsTest {
@@ -22,33 +22,18 @@ class MemtableStepsTest {
     }
 
     @Test
-    void theOnlyKeyIsComparedOnce() {
+    void theOnlyKeyIsFoundInOnePage() {
         fill(1);
 
         assertThat(stepsTo(0)).isEqualTo(1);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {100, 1_000, 20_000})
-    void stepsGrowWithTheLogarithmOfTheKeys(int keys) {
+    @CsvSource({"60, 1", "1000, 2", "20000, 3"})
+    void stepsGrowWithTheLogarithmOfTheKeys(int keys, int steps) {
         fill(keys);
 
-        double log = Math.log(keys) / Math.log(2);
-        double sum = 0;
-        for (int i = 0; i < keys; i++) {
-            sum += stepsTo(i);
-        }
-        assertThat(sum / keys).isBetween(1.0, 2 * log);
-    }
-
-    /** Ascending keys are all inserted at the end of the list, where no shortcut exists yet. */
-    @Test
-    void theNewestOfAscendingKeysIsFoundInFewSteps() {
-        for (int i = 0; i < 20_000; i++) {
-            memtable.put(i + 1L, key(i), 0, key(i).length, new byte[] {1}, 0, 1);
-
-            assertThat(stepsTo(i)).as("steps to the newest of %d keys", i + 1).isLessThan(80);
-        }
+        assertThat(stepsTo(keys - 1)).isEqualTo(steps);
     }
 
     @Test
@@ -67,7 +52,7 @@ class MemtableStepsTest {
         fill(10);
 
         Step step = search(key(5), Long.MAX_VALUE);
-        assertThat(step.count(Figure.STEPS)).hasValue(stepsTo(5));
+        assertThat(step.count(Figure.STEPS)).hasValue(1);
         assertThat(step.count(Figure.VALUE_BYTES)).hasValue(1);
     }
 
@@ -83,8 +68,8 @@ class MemtableStepsTest {
         }
     }
 
-    private int stepsTo(int i) {
-        return MemtableSteps.steps(memtable.list(), memtable.list().lane(), key(i));
+    private long stepsTo(int i) {
+        return search(key(i), Long.MAX_VALUE).count(Figure.STEPS).orElseThrow();
     }
 
     private static byte[] key(int number) {

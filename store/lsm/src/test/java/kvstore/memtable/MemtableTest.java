@@ -24,7 +24,7 @@ class MemtableTest {
 
     @AfterEach
     void everyInvariantHolds() {
-        memtable.verify();
+        TreeCheck.run(memtable);
     }
 
     @Test
@@ -223,7 +223,7 @@ class MemtableTest {
                 .hasMessageEndingWith("keyBytes=" + length);
         assertThatThrownBy(() -> memtable.delete(1, key, 0, length)).isInstanceOf(IllegalArgumentException.class);
         assertThat(memtable.isEmpty()).isTrue();
-        assertThat(memtable.memoryBytes()).isEqualTo(512);
+        assertThat(memtable.memoryBytes()).isZero();
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * Compares the memtable's skip list with the JDK's, using the same keys. One fill or scan operation covers all entries.
+ * Compares the memtable with the JDK's skip list, using the same keys. One fill or scan operation covers all entries.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

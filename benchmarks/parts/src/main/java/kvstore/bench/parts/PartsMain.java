@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         name = "benchmarks/run parts",
         mixinStandardHelpOptions = true,
         description =
-                "Measures skip list, log, commit queue, table, filter, codecs and reads by themselves, with JMH, and shows"
+                "Measures memtable, log, commit queue, table, filter, codecs and reads by themselves, with JMH, and shows"
                         + " what they took. For the weeks' code, run: benchmarks/run parts week1|week2|week3 [--mine]")
 public final class PartsMain implements Callable<Integer> {
     private static final String RESULTS_FILE = "parts.json";
