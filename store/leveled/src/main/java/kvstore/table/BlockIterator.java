@@ -67,24 +67,31 @@ final class BlockIterator {
     }
 
     /**
-     * Seeks to the first key not less than the target. Returns false if there is none or on invalid data (see {@link
-     * #malformed}).
+     * Returns the last restart point whose key is not greater than the target, or -1 if there is none or on invalid data.
+     * Moves to the first entry.
      */
-    boolean seek(byte[] target) {
-        int restarts = restarts();
+    int restartOf(byte[] target) {
         int common = BlockContent.common(bytes, start);
         beginRestart(0);
         if (!next()) {
-            return false;
+            return -1;
         }
         int order =
                 Arrays.compareUnsigned(key, 0, Math.min(common, keyLength), target, 0, Math.min(common, target.length));
         if (order != 0) {
-            return order > 0 || skipAll();
+            return order > 0 ? -1 : restarts() - 1;
         }
-        int restart = BlockSearch.restartOf(bytes, start, restarts, target);
+        return BlockSearch.restartOf(bytes, start, restarts(), target);
+    }
+
+    /**
+     * Seeks to the first key not less than the target. Returns false if there is none or on invalid data (see {@link
+     * #malformed}).
+     */
+    boolean seek(byte[] target) {
+        int restart = restartOf(target);
         if (restart < 0) {
-            return true;
+            return keyLength > 0 && !malformed;
         }
         if (restart > 0) {
             beginRestart(restart);
@@ -159,11 +166,6 @@ final class BlockIterator {
     /** Returns the length of the current value, or 0 for a tombstone. */
     int valueLength() {
         return valueLength;
-    }
-
-    private boolean skipAll() {
-        at = keysEnd;
-        return false;
     }
 
     private boolean nextWithLongVarints() {

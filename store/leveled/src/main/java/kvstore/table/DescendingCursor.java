@@ -87,11 +87,9 @@ final class DescendingCursor extends BlockCursor {
         if (to == null) {
             return iterator.restarts() - 1;
         }
-        boolean found = iterator.seek(to);
+        int last = iterator.restartOf(to);
         checkScan();
-        return found
-                ? BlockSearch.restartOf(reads.bytes(), reads.start(), iterator.restarts(), iterator.keyCopy())
-                : iterator.restarts() - 1;
+        return last;
     }
 
     private void assemble(int first) throws IOException {
