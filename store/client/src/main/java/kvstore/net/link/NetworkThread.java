@@ -5,6 +5,7 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -44,12 +45,12 @@ public final class NetworkThread extends FastThreadLocalThread {
     }
 
     /**
-     * Runs a task after the current network thread has handled its pending input. On any other thread, or if the loop
+     * Runs a task after the current event loop has handled its pending input. On any other thread, or if the loop
      * is stopping, passes the task to {@code otherwise}.
      */
     public static void defer(Runnable task, Executor otherwise) {
         try {
-            (Thread.currentThread() instanceof NetworkThread ? ThreadExecutorMap.currentExecutor() : otherwise)
+            Objects.requireNonNullElse(ThreadExecutorMap.currentExecutor(), otherwise)
                     .execute(task);
         } catch (RejectedExecutionException stopping) {
             otherwise.execute(task);

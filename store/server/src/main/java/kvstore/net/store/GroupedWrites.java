@@ -13,6 +13,7 @@ import kvstore.KeyValueStore;
 import kvstore.LocalStore;
 import kvstore.base.CommitDelay;
 import kvstore.net.link.Failures;
+import kvstore.net.link.NetworkThread;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
@@ -33,6 +34,11 @@ public final class GroupedWrites {
     /** The polling interval while waiting for more writes. */
     private static final long LOOK_NANOS = 50_000;
 
+    /** A group of many changes is slow without waiting for anything, so it counts as several tasks, up to a limit. */
+    private static final int CHANGES_PER_TASK = 10;
+
+    private static final int MAX_TASKS = 10;
+
     /** Marks a write that has to wait for the next group. It is a failure, so that a failure of this group keeps it. */
     private static final Reply DEFERRED = Failures.reply(-1, Failures.of(Reason.UNAVAILABLE, "the group is full"));
 
@@ -46,6 +52,7 @@ public final class GroupedWrites {
         return true;
     });
     private final Executor thread;
+    private final Runnable beginNow = this::beginNow;
 
     // The duration and number of concurrent writes of the last group. Set by the thread that wrote it.
     private volatile long groupNanos;
@@ -63,7 +70,14 @@ public final class GroupedWrites {
         queue.add(new Waiting(request, answer));
     }
 
+    /** Starts the next group. An event loop first reads its other connections, so that their writes join that group. */
     public void begin() {
+        if (!queue.isEmpty()) {
+            NetworkThread.defer(beginNow, Runnable::run);
+        }
+    }
+
+    private void beginNow() {
         if (queue.isEmpty() || !running.compareAndSet(false, true)) {
             return;
         }
@@ -102,9 +116,9 @@ public final class GroupedWrites {
         } while (!queue.isEmpty() && running.compareAndSet(false, true));
     }
 
-    /** Waits briefly for more writes, unless the last group took less than two polling intervals. */
+    /** Waits briefly for more writes if groups wait for a disk or a standby, longer than two polling intervals. */
     private void awaitCompany() {
-        if (groupNanos > 2 * LOOK_NANOS) {
+        if (groupNanos > 2 * LOOK_NANOS && !speed.isQuick()) {
             delay.await(company, groupNanos);
         }
     }
@@ -176,7 +190,7 @@ public final class GroupedWrites {
         long began = System.nanoTime();
         try {
             group.write();
-            speed.done(began);
+            speed.done(began, Math.min(1 + group.changeCount() / CHANGES_PER_TASK, MAX_TASKS));
         } finally {
             groupNanos = System.nanoTime() - began;
         }

@@ -58,7 +58,7 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     private final EntryVersions versions;
     private final Expirations expirations;
     private final boolean watched;
-    private final WriteBatch batch = new WriteBatch();
+    private final WriteBatch batch;
     private final List<Made> made = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
 
@@ -90,7 +90,9 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     private long cachedBytes;
 
     /** @param revision the last revision before this batch */
-    PendingBatch(KeyValueStore store, EntryVersions versions, Expirations expirations, long revision) {
+    PendingBatch(
+            KeyValueStore store, EntryVersions versions, Expirations expirations, long revision, WriteBatch empty) {
+        this.batch = empty;
         this.store = store;
         this.versions = versions;
         this.expirations = expirations;

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.WriteBatch;
 import kvstore.internal.ExpiryClock;
 import kvstore.internal.WriteBatchInternal;
 import kvstore.net.v1.Event;
@@ -60,6 +61,9 @@ public final class ServedChanges implements WatchedEntries {
      * scans.
      */
     private final ReentrantLock order = new ReentrantLock(true);
+
+    /** Reused, because a new one would be copied each time it doubles. Guarded by order. */
+    private final WriteBatch batch = new WriteBatch();
 
     /** Guarded by order. */
     private long revision;
@@ -118,10 +122,11 @@ public final class ServedChanges implements WatchedEntries {
     <T> T write(Function<WriteGroup, T> write) {
         order.lock();
         try {
-            WriteGroup group = new WriteGroup(store, versions, stamps, expirations, revision, this::take);
+            WriteGroup group = new WriteGroup(store, versions, stamps, expirations, revision, this::take, batch);
             try {
                 return write.apply(group);
             } finally {
+                batch.clear();
                 group.release();
                 note(group);
             }

@@ -8,6 +8,7 @@ import java.util.NavigableSet;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
+import kvstore.WriteBatch;
 import kvstore.internal.ExpiryClock;
 import kvstore.net.link.WriteLimits;
 import kvstore.net.memory.Lease;
@@ -69,11 +70,12 @@ final class WriteGroup {
             ChangeStamps stamps,
             Expirations expirations,
             long revision,
-            Commits commits) {
+            Commits commits,
+            WriteBatch batch) {
         this.store = store;
         this.stamps = stamps;
         this.commits = commits;
-        this.pending = new PendingBatch(store, versions, expirations, revision);
+        this.pending = new PendingBatch(store, versions, expirations, revision, batch);
         this.evaluator = new WriteEvaluator<>(pending);
     }
 
@@ -196,6 +198,10 @@ final class WriteGroup {
     /** Returns whether the batch is known to be written. A store can fail after writing it, if no standby confirms. */
     boolean isWritten() {
         return written;
+    }
+
+    int changeCount() {
+        return changedKeys.size();
     }
 
     /** Returns the last revision of the group. */

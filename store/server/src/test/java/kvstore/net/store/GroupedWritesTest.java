@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import kvstore.ForwardingStore;
 import kvstore.Limits;
@@ -19,6 +21,7 @@ import kvstore.StoreOptions;
 import kvstore.WriteBatch;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.link.Failures;
+import kvstore.net.link.NetworkThread;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Failure.Reason;
@@ -77,6 +80,27 @@ class GroupedWritesTest {
                 .asString(UTF_8)
                 .as("what the last write has put")
                 .isEqualTo("value499");
+    }
+
+    @Test
+    void theWritesThatAnEventLoopReadsInOneTurnShareAGroupAndItsFailure() throws Exception {
+        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Runnable::run);
+        store.isFull = true;
+        EventLoopGroup loop = NetworkThread.group(1, "test");
+        try {
+            loop.submit(() -> {
+                        for (int connection = 0; connection < 3; connection++) {
+                            writes.add(put(connection, "key", "value"), replies::add);
+                            writes.begin();
+                        }
+                    })
+                    .get();
+        } finally {
+            loop.shutdownGracefully(0, 1, TimeUnit.MINUTES).await();
+        }
+
+        assertThat(store.answeredBefore).as("batches for three connections").hasSize(1);
+        assertThat(replies).hasSize(3).allMatch(Reply::hasFailure);
     }
 
     @Test
