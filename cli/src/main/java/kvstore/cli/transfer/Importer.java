@@ -1,21 +1,23 @@
 package kvstore.cli.transfer;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.base.MemoryPlan;
 import kvstore.internal.Decorators;
 import kvstore.internal.OptionalFlush;
+import kvstore.io.internal.BackgroundThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes entries to a store in batches, in file order, so that a crash leaves a prefix of the file. Malformed input
  * stops the import after all earlier entries have been written.
+ *
+ * <p>While another thread writes one batch, the caller reads the next. A batch starts only after the last has succeeded.
  */
 public final class Importer {
     private static final int BATCH_ENTRIES = 1000;
@@ -24,13 +26,22 @@ public final class Importer {
     /** Replaying a shorter log takes a small part of a command's start. */
     private static final long FLUSHED_BYTES = 4 << 20;
 
+    private static final Executor WRITER = BackgroundThreads.named("kv-import");
+
     static final String NOTHING = "nothing was imported";
 
     private final KeyValueStore store;
     private final Progress progress;
-    private final List<ImportEntry> batch = new ArrayList<>();
     private final RepeatedKeys repeated = new RepeatedKeys(MemoryPlan.OF_PROCESS.heapBytes());
+    private WriteBatch batch = new WriteBatch();
     private long batchBytes;
+
+    /** The write in progress, which returns its number of entries. */
+    private @Nullable FutureTask<Integer> writing;
+
+    /** The line to which a failure belongs: the last of the batch in progress, or one that cannot be read. */
+    private long failedLine;
+
     private long imported;
     private long expired;
 
@@ -50,7 +61,7 @@ public final class Importer {
                 // Reading validates the entry.
             }
         } catch (IllegalArgumentException e) {
-            throw refusal(entries, e, NOTHING);
+            throw refusal(entries.lineNumber(), e, NOTHING);
         }
     }
 
@@ -62,22 +73,14 @@ public final class Importer {
      */
     public long run(EntrySource entries) throws IOException {
         try {
-            for (ImportEntry entry = read(entries); entry != null; entry = read(entries)) {
-                add(entry);
-                if (batch.size() >= BATCH_ENTRIES || batchBytes >= BATCH_BYTES) {
-                    writeBatch();
-                    progress.at(imported, entries.bytesRead());
-                }
-            }
-            writeBatch();
+            writeAll(entries);
             progress.at(imported, entries.bytesRead());
             return imported;
         } catch (IllegalArgumentException e) {
-            throw refusal(entries, e, summary());
+            throw refusal(failedLine, e, summary());
         } catch (IOException e) {
             throw new IOException(
-                    "the import failed near line " + entries.lineNumber() + ": " + e.getMessage() + "; " + summary(),
-                    e);
+                    "the import failed near line " + failedLine + ": " + e.getMessage() + "; " + summary(), e);
         }
     }
 
@@ -106,22 +109,22 @@ public final class Importer {
     }
 
     /** Adds the line number and the import summary to a parse error. */
-    static IllegalArgumentException refusal(EntrySource entries, IllegalArgumentException cause, String summary) {
-        return new IllegalArgumentException(
-                "line " + entries.lineNumber() + ": " + cause.getMessage() + "; " + summary, cause);
+    static IllegalArgumentException refusal(long line, IllegalArgumentException cause, String summary) {
+        return new IllegalArgumentException("line " + line + ": " + cause.getMessage() + "; " + summary, cause);
     }
 
-    /** Reads the next entry. On failure, first writes the pending batch, whose entries are valid. */
-    private @Nullable ImportEntry read(EntrySource entries) throws IOException {
+    private void writeAll(EntrySource entries) throws IOException {
         try {
-            return entries.next();
-        } catch (IOException | IllegalArgumentException | OutOfMemoryError e) {
-            writeBatch();
-            throw e;
+            for (ImportEntry entry = entries.next(); entry != null; entry = entries.next()) {
+                add(entry, entries);
+            }
+        } finally { // also after invalid input, because the pending entries are valid
+            startBatch(entries, Runnable::run);
+            awaitWrite();
         }
     }
 
-    private void add(ImportEntry entry) throws IOException {
+    private void add(ImportEntry entry, EntrySource entries) throws IOException {
         if (entry.deadline()
                 .filter(deadline -> deadline.isBefore(Instant.now()))
                 .isPresent()) {
@@ -130,30 +133,45 @@ public final class Importer {
         }
         long bytes = (long) entry.key().length + entry.value().length;
         if (batch.size() > 0 && batchBytes + bytes > BATCH_BYTES) {
-            writeBatch();
+            startBatch(entries, WRITER);
         }
-        batch.add(entry);
+        if (entry.timeToLive().isPresent()) {
+            batch.put(entry.key(), entry.value(), entry.timeToLive().get());
+        } else if (entry.deadline().isPresent()) {
+            batch.put(entry.key(), entry.value(), entry.deadline().get());
+        } else {
+            batch.put(entry.key(), entry.value());
+        }
         repeated.add(entry.key());
         batchBytes += bytes;
+        if (batch.size() >= BATCH_ENTRIES || batchBytes >= BATCH_BYTES) {
+            // Two large values at once might not fit in the heap.
+            startBatch(entries, batchBytes > BATCH_BYTES ? Runnable::run : WRITER);
+            progress.at(imported, entries.bytesRead());
+        }
     }
 
-    private void writeBatch() throws IOException {
-        WriteBatch write = new WriteBatch();
-        for (ImportEntry entry : batch) {
-            Optional<Duration> left = entry.timeToLive();
-            Optional<Instant> deadline = entry.deadline();
-            if (left.isPresent()) {
-                write.put(entry.key(), entry.value(), left.get());
-            } else if (deadline.isPresent()) {
-                write.put(entry.key(), entry.value(), deadline.get());
-            } else {
-                write.put(entry.key(), entry.value());
-            }
-        }
-        store.write(write);
-        imported += batch.size();
-        batch.clear();
+    private void startBatch(EntrySource entries, Executor thread) throws IOException {
+        awaitWrite();
+        WriteBatch full = batch;
+        batch = new WriteBatch();
         batchBytes = 0;
+        failedLine = entries.lineNumber();
+        FutureTask<Integer> write = new FutureTask<>(() -> {
+            store.write(full);
+            return full.size();
+        });
+        thread.execute(write);
+        writing = write;
+    }
+
+    /** After a failure, every call throws it again, so no further batch starts. */
+    private void awaitWrite() throws IOException {
+        FutureTask<Integer> write = writing;
+        if (write != null) {
+            imported += BackgroundThreads.ioResultOf(write);
+            writing = null;
+        }
     }
 
     private String summary() {

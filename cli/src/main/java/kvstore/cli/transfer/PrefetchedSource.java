@@ -25,7 +25,7 @@ public final class PrefetchedSource implements EntrySource {
         try {
             return new PrefetchedSource(entries, entries.next());
         } catch (IllegalArgumentException e) {
-            throw Importer.refusal(entries, e, Importer.NOTHING);
+            throw Importer.refusal(entries.lineNumber(), e, Importer.NOTHING);
         }
     }
 
