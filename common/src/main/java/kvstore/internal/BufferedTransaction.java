@@ -23,6 +23,7 @@ import kvstore.codec.Deadline;
 import kvstore.codec.ExpiringValue;
 import kvstore.internal.WriteBuffer.Write;
 import kvstore.io.Closing;
+import kvstore.io.internal.EngineLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,14 +143,22 @@ final class BufferedTransaction implements StoreTransaction {
         if (inBody) {
             throw new IllegalStateException("the body of transact must not call commit(); return from it to commit");
         }
-        try (BufferedTransaction ending = this) {
-            ending.checkActive();
+        try {
+            checkActive();
             openCursors.forEach(TransactionCursor::recordSeen);
             WriteBatchInternal.operations(writes.batch()).commitBy(deadline);
             store.writeIf(new ReadSet(snapshot, reads.merged()), writes.batch());
-        } catch (ConflictException e) {
-            TransactionCounters.countConflict(identity());
+        } catch (IOException | RuntimeException | Error e) {
+            Closing.after(e, this);
+            if (e instanceof ConflictException) {
+                TransactionCounters.countConflict(identity());
+            }
             throw e;
+        }
+        try {
+            close();
+        } catch (IOException e) { // the caller would take an exception for a transaction that wrote nothing
+            new EngineLog(StoreTransaction.class).warn("a transaction was committed, but not closed properly", e);
         }
     }
 

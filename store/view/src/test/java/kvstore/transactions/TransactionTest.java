@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Reader;
+import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreTransaction;
@@ -26,6 +28,7 @@ import kvstore.TransactionTimeoutException;
 import kvstore.UnknownOutcome;
 import kvstore.WriteBatch;
 import kvstore.WritesStoppedException;
+import kvstore.internal.Transactions;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
@@ -156,6 +159,25 @@ class TransactionTest {
         assertThatThrownBy(() -> store.transact(this::copyXToY))
                 .isInstanceOf(WritesStoppedException.class)
                 .isNotInstanceOf(UnknownOutcome.class);
+    }
+
+    @Test
+    void aCommitSucceedsAlthoughItsSnapshotFailsToClose() throws IOException {
+        Snapshot real = store.snapshot();
+        Snapshot failing = (Snapshot) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Snapshot.class}, (_, method, arguments) -> {
+                    Object result = method.invoke(real, arguments);
+                    if (method.getName().equals("close")) {
+                        throw new IOException("the connection is lost");
+                    }
+                    return result;
+                });
+        StoreTransaction transaction = Transactions.begin(store, () -> failing, Duration.ofDays(1));
+        transaction.put(Y, X);
+
+        transaction.commit();
+
+        assertThat(store.get(Y)).isEqualTo(X);
     }
 
     @Test
