@@ -3,6 +3,7 @@ package kvstore.net;
 import com.google.protobuf.ByteString;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -14,11 +15,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import kvstore.Durability;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
+import kvstore.StoreOptions;
 import kvstore.internal.Transactions.SnapshotSource;
 import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
@@ -86,20 +89,21 @@ public final class ServedStore implements StoreService, Closeable {
 
     /** @param engine the name of the store's engine, for clients */
     public ServedStore(KeyValueStore store, String engine) {
-        this(store, engine, DiskReserve.NONE);
+        this(store, engine, DiskReserve.NONE, Durability.SYNC, false);
     }
 
-    /** Serves a store, but refuses puts while its disk is nearly full. */
-    public ServedStore(KeyValueStore store, String engine, DiskReserve disk) {
-        this(store, engine, disk, false);
+    /** Serves a store whose directory and options are known. Refuses puts while its disk is nearly full. */
+    public ServedStore(KeyValueStore store, String engine, Path directory, StoreOptions options) {
+        this(store, engine, DiskReserve.of(directory, options), options.durability(), false);
     }
 
     /** Serves the store of a standby, which replication changes directly. */
     public static ServedStore ofReplica(KeyValueStore store, String engine) {
-        return new ServedStore(store, engine, DiskReserve.NONE, true);
+        return new ServedStore(store, engine, DiskReserve.NONE, Durability.SYNC, true);
     }
 
-    private ServedStore(KeyValueStore store, String engine, DiskReserve disk, boolean isReplica) {
+    private ServedStore(
+            KeyValueStore store, String engine, DiskReserve disk, Durability durability, boolean isReplica) {
         this.disk = disk;
         this.store = store;
         StoreId own = new StoreId(UUID.randomUUID().getMostSignificantBits(), 0);
@@ -107,7 +111,7 @@ public final class ServedStore implements StoreService, Closeable {
         this.shard = new ShardGuard(store, isReplica);
         this.engine = engine;
         this.changes = new ServedChanges(store);
-        this.writes = new GroupedWrites(store, changes, writer);
+        this.writes = new GroupedWrites(store, changes, durability, writer);
         this.transactions = new ServedTransactions(store, changes, writes);
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kvstore.Cursor;
+import kvstore.Durability;
 import kvstore.Entry;
 import kvstore.ForwardingStore;
 import kvstore.KeyRange;
@@ -142,7 +143,7 @@ class SnapshotReadsTest {
 
     private List<Reply> write(Write.Builder... group) {
         List<Reply> replies = new ArrayList<>();
-        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Runnable::run);
+        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Durability.SYNC, Runnable::run);
         for (Write.Builder write : group) {
             writes.add(Request.newBuilder().setWrite(write).build(), replies::add);
         }

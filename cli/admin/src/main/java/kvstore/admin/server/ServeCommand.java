@@ -29,7 +29,6 @@ import kvstore.net.StoreService;
 import kvstore.net.link.Authentication;
 import kvstore.net.redis.RedisServer;
 import kvstore.net.server.QuorumReads;
-import kvstore.net.store.DiskReserve;
 import kvstore.replication.LeaderOptions;
 import kvstore.replication.LeadingStore;
 import kvstore.replication.ReplicationEndpoint;
@@ -135,9 +134,7 @@ public final class ServeCommand extends Subcommand {
                         flags.storeOptions(),
                         leading);
                 ServedStore local = new ServedStore(
-                        store,
-                        Engines.label(context.engine().name()),
-                        DiskReserve.of(flags.directoryPath(), flags.storeOptions()));
+                        store, Engines.label(context.engine().name()), flags.directoryPath(), flags.storeOptions());
                 ReplicationEndpoint standbys = new ReplicationEndpoint(store);
                 KvServer server = KvServer.start(
                         service(local, store),

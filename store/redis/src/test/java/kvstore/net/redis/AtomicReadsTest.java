@@ -175,7 +175,8 @@ class AtomicReadsTest {
                 if (request.getWrite().getConditionsCount() > maxConditions) {
                     reply.complete(Failures.reply(request.getId(), Failures.of(new CrossSlotException("two slots"))));
                 } else {
-                    served.service.ask(List.of(request), reply::complete);
+                    // On another thread, because the service would start a write only after this event loop's turn.
+                    Thread.startVirtualThread(() -> served.service.ask(List.of(request), reply::complete));
                 }
                 Reply done = reply.join();
                 interleave();

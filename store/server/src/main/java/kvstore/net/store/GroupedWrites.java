@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.LocalStore;
 import kvstore.base.CommitDelay;
@@ -34,7 +35,10 @@ public final class GroupedWrites {
     /** The polling interval while waiting for more writes. */
     private static final long LOOK_NANOS = 50_000;
 
-    /** A group of many changes is slow without waiting for anything, so it counts as several tasks, up to a limit. */
+    /**
+     * A group of many changes is slow without waiting for anything, so it counts as several tasks, up to a limit. That
+     * would hide an fsync, which must not block a network thread.
+     */
     private static final int CHANGES_PER_TASK = 10;
 
     private static final int MAX_TASKS = 10;
@@ -51,6 +55,7 @@ public final class GroupedWrites {
         LockSupport.parkNanos(LOOK_NANOS);
         return true;
     });
+    private final int maxTasks;
     private final Executor thread;
     private final Runnable beginNow = this::beginNow;
 
@@ -59,7 +64,8 @@ public final class GroupedWrites {
     private volatile int company;
 
     /** @param thread an executor that may block on disk I/O */
-    public GroupedWrites(KeyValueStore store, ServedChanges changes, Executor thread) {
+    public GroupedWrites(KeyValueStore store, ServedChanges changes, Durability durability, Executor thread) {
+        this.maxTasks = durability == Durability.SYNC ? 1 : MAX_TASKS;
         this.store = store;
         this.changes = changes;
         this.thread = thread;
@@ -190,7 +196,7 @@ public final class GroupedWrites {
         long began = System.nanoTime();
         try {
             group.write();
-            speed.done(began, Math.min(1 + group.changeCount() / CHANGES_PER_TASK, MAX_TASKS));
+            speed.done(began, Math.min(1 + group.changeCount() / CHANGES_PER_TASK, maxTasks));
         } finally {
             groupNanos = System.nanoTime() - began;
         }

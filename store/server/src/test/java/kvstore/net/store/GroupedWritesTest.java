@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import kvstore.Durability;
 import kvstore.ForwardingStore;
 import kvstore.Limits;
 import kvstore.StorageEngine;
@@ -84,7 +85,7 @@ class GroupedWritesTest {
 
     @Test
     void theWritesThatAnEventLoopReadsInOneTurnShareAGroupAndItsFailure() throws Exception {
-        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Runnable::run);
+        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Durability.SYNC, Runnable::run);
         store.isFull = true;
         EventLoopGroup loop = NetworkThread.group(1, "test");
         try {
@@ -101,6 +102,28 @@ class GroupedWritesTest {
 
         assertThat(store.answeredBefore).as("batches for three connections").hasSize(1);
         assertThat(replies).hasSize(3).allMatch(Reply::hasFailure);
+    }
+
+    @Test
+    void aLargeGroupDoesNotHideAnFsyncOnTheCallingThread() {
+        int groups = 500;
+        List<Runnable> handoffs = new ArrayList<>();
+        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Durability.SYNC, task -> {
+            handoffs.add(task);
+            task.run();
+        });
+        store.beforeWrite = () -> {
+            for (long began = System.nanoTime(); System.nanoTime() - began < 150_000; ) {
+                Thread.onSpinWait(); // the fsync of a fast disk
+            }
+        };
+
+        for (int group = 0; group < groups; group++) {
+            IntStream.range(0, 100).forEach(i -> writes.add(put(i, "key", ""), _ -> {}));
+            writes.begin();
+        }
+
+        assertThat(handoffs).hasSize(groups);
     }
 
     @Test
@@ -301,7 +324,7 @@ class GroupedWritesTest {
     }
 
     private void ask(List<Request> requests) {
-        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Runnable::run);
+        GroupedWrites writes = new GroupedWrites(store, new ServedChanges(store), Durability.SYNC, Runnable::run);
         requests.forEach(request -> writes.add(request, reply -> {
             assertThat(replies)
                     .as("replies; there are more than writes, so a write was not taken out of the queue")

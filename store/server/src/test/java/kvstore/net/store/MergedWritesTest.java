@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import kvstore.Durability;
 import kvstore.ForwardingStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
@@ -37,7 +38,7 @@ class MergedWritesTest {
     /** A served store whose versions are translated to count from its first one, which depends on the real time. */
     private final class Server extends ForwardingStore {
         private final ServedChanges changes = new ServedChanges(this);
-        private final GroupedWrites writes = new GroupedWrites(this, changes, Runnable::run);
+        private final GroupedWrites writes = new GroupedWrites(this, changes, Durability.SYNC, Runnable::run);
         private final long base = changes.versions().of(ByteString.EMPTY) - 1;
         private boolean failing;
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import kvstore.Cursor;
+import kvstore.Durability;
 import kvstore.ForwardingStore;
 import kvstore.KeyRange;
 import kvstore.Limits;
@@ -87,7 +88,7 @@ class ServedTransactionsTest {
     private final ManualTime time = new ManualTime();
     private final HookedStore store = new HookedStore(time);
     private final ServedChanges changes = new ServedChanges(store);
-    private final GroupedWrites writes = new GroupedWrites(store, changes, Runnable::run);
+    private final GroupedWrites writes = new GroupedWrites(store, changes, Durability.SYNC, Runnable::run);
     private final ServedTransactions transactions = new ServedTransactions(store, changes, writes);
     private final List<Reply> replies = new ArrayList<>();
 
