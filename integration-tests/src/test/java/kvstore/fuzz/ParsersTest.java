@@ -108,7 +108,7 @@ public class ParsersTest {
                 EntryLines::ofExport, EntryLines::ofScan, file -> new CsvEntries(file, table))) {
             try (KeyValueStore store = SmallStore.empty(StorageEngine.named("map"))) {
                 TextFile file = new TextFile(new ByteArrayInputStream(bytes), StandardCharsets.UTF_8);
-                new Importer(store, (entries, read) -> {}).run(format.apply(file));
+                new Importer(store, (entries, read) -> {}, false).run(format.apply(file));
             } catch (IllegalArgumentException e) {
                 AllowedErrors.requireMessage(e);
             }

@@ -154,7 +154,7 @@ public final class ImportCommand extends Subcommand {
         Importer importer;
         try (KeyValueStore store = context.open();
                 ProgressDisplay progress = new ProgressDisplay(context, "import", size)) {
-            importer = new Importer(store, progress);
+            importer = new Importer(store, progress, size.isPresent());
             imported = importer.run(entries);
             importer.flushIfLarge();
         }

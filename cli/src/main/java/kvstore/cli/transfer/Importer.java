@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Writes entries to a store in batches, in file order, so that a crash leaves a prefix of the file. Malformed input
  * stops the import after all earlier entries have been written.
  *
- * <p>While another thread writes one batch, the caller reads the next. A batch starts only after the last has succeeded.
+ * <p>While another thread writes one batch, the caller reads the next from a file. A batch starts only after the last has succeeded.
  */
 public final class Importer {
     private static final int BATCH_ENTRIES = 1000;
@@ -26,12 +26,11 @@ public final class Importer {
     /** Replaying a shorter log takes a small part of a command's start. */
     private static final long FLUSHED_BYTES = 4 << 20;
 
-    private static final Executor WRITER = BackgroundThreads.named("kv-import");
-
     static final String NOTHING = "nothing was imported";
 
     private final KeyValueStore store;
     private final Progress progress;
+    private final Executor writer;
     private final RepeatedKeys repeated = new RepeatedKeys(MemoryPlan.OF_PROCESS.heapBytes());
     private WriteBatch batch = new WriteBatch();
     private long batchBytes;
@@ -45,7 +44,13 @@ public final class Importer {
     private long imported;
     private long expired;
 
-    public Importer(KeyValueStore store, Progress progress) {
+    /**
+     * Creates an importer.
+     *
+     * @param readsAhead false for a pipe, whose next line may take so long that a failed write would go unreported
+     */
+    public Importer(KeyValueStore store, Progress progress, boolean readsAhead) {
+        this.writer = readsAhead ? BackgroundThreads.named("kv-import") : Runnable::run;
         this.store = store;
         this.progress = progress;
     }
@@ -133,7 +138,7 @@ public final class Importer {
         }
         long bytes = (long) entry.key().length + entry.value().length;
         if (batch.size() > 0 && batchBytes + bytes > BATCH_BYTES) {
-            startBatch(entries, WRITER);
+            startBatch(entries, writer);
         }
         if (entry.timeToLive().isPresent()) {
             batch.put(entry.key(), entry.value(), entry.timeToLive().get());
@@ -146,7 +151,7 @@ public final class Importer {
         batchBytes += bytes;
         if (batch.size() >= BATCH_ENTRIES || batchBytes >= BATCH_BYTES) {
             // Two large values at once might not fit in the heap.
-            startBatch(entries, batchBytes > BATCH_BYTES ? Runnable::run : WRITER);
+            startBatch(entries, batchBytes > BATCH_BYTES ? Runnable::run : writer);
             progress.at(imported, entries.bytesRead());
         }
     }
@@ -163,6 +168,9 @@ public final class Importer {
         });
         thread.execute(write);
         writing = write;
+        if (write.isDone()) {
+            awaitWrite();
+        }
     }
 
     /** After a failure, every call throws it again, so no further batch starts. */

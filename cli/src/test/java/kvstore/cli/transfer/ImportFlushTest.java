@@ -83,7 +83,7 @@ class ImportFlushTest {
         String text = IntStream.range(0, entries)
                 .mapToObj(i -> i + "\t" + "v".repeat(VALUE_BYTES) + "\n")
                 .collect(Collectors.joining());
-        Importer importer = new Importer(store, (_, _) -> {});
+        Importer importer = new Importer(store, (_, _) -> {}, true);
         importer.run(EntryLines.ofScan(new TextFile(new ByteArrayInputStream(text.getBytes(UTF_8)), UTF_8)));
         importer.flushIfLarge();
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that an import leaves a prefix of its file, although it reads ahead of its writes. */
 class ImportOrderTest {
     private final List<Integer> batches = new ArrayList<>();
+    private int readsOfIdlePipe;
 
     @Test
     void noBatchFollowsOneThatHasFailed() {
@@ -47,11 +50,39 @@ class ImportOrderTest {
                 .hasMessage("the import failed near line 1000: the disk is full; nothing was imported");
     }
 
+    @Test
+    void aFailedWriteIsReportedBeforeAPipeIsReadAgain() {
+        InputStream pipe = new SequenceInputStream(bytes(lines(1_000)), new InputStream() {
+            @Override
+            public int read() {
+                throw new AssertionError("a pipe could block here");
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) {
+                readsOfIdlePipe++;
+                return -1;
+            }
+        });
+
+        assertThatThrownBy(() -> importFrom(pipe, 1, false)).hasMessageContaining("the disk is full");
+
+        assertThat(readsOfIdlePipe).isZero();
+    }
+
+    private static InputStream bytes(String text) {
+        return new ByteArrayInputStream(text.getBytes(UTF_8));
+    }
+
     private static String lines(int count) {
         return IntStream.range(0, count).mapToObj(i -> i + "\tvalue\n").collect(Collectors.joining());
     }
 
     private void importLines(String text, int failingBatch) throws IOException {
+        importFrom(bytes(text), failingBatch, true);
+    }
+
+    private void importFrom(InputStream in, int failingBatch, boolean readsAhead) throws IOException {
         try (KeyValueStore store =
                 new ForwardingStore(StorageEngine.named("map").open(Path.of("/data"), StoreOptions.inMemory())) {
                     @Override
@@ -62,8 +93,7 @@ class ImportOrderTest {
                         }
                     }
                 }) {
-            new Importer(store, (_, _) -> {})
-                    .run(EntryLines.ofScan(new TextFile(new ByteArrayInputStream(text.getBytes(UTF_8)), UTF_8)));
+            new Importer(store, (_, _) -> {}, readsAhead).run(EntryLines.ofScan(new TextFile(in, UTF_8)));
         }
     }
 }
