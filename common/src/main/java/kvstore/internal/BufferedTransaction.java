@@ -157,7 +157,7 @@ final class BufferedTransaction implements StoreTransaction {
         }
         try {
             close();
-        } catch (IOException e) { // the caller would take an exception for a transaction that wrote nothing
+        } catch (IOException | RuntimeException e) { // an exception would mean that nothing was written
             new EngineLog(StoreTransaction.class).warn("a transaction was committed, but not closed properly", e);
         }
     }

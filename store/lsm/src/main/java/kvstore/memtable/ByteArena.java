@@ -1,5 +1,6 @@
 package kvstore.memtable;
 
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import kvstore.base.LargeBuffers;
 import kvstore.codec.Varint;
@@ -61,7 +62,9 @@ final class ByteArena extends Arena {
     void addChunk(int address, int units) {
         int slot = slot(address);
         if (slot >= chunks.length) {
-            chunks = Arrays.copyOf(chunks, Math.max(2 * chunks.length, slot + 1));
+            byte[][] longer = Arrays.copyOf(chunks, Math.max(2 * chunks.length, slot + 1));
+            VarHandle.releaseFence(); // a reader of an old address may see the new array
+            chunks = longer;
         }
         byte[] reused = POOL.poll(units); // add() overwrites all that it allocates
         chunks[slot] = reused == null ? new byte[units] : reused;

@@ -67,7 +67,9 @@ final class IntArena extends Arena {
         }
         int slot = slot(address);
         if (slot >= chunks.length) {
-            chunks = Arrays.copyOf(chunks, Math.max(2 * chunks.length, slot + 1));
+            int[][] longer = Arrays.copyOf(chunks, Math.max(2 * chunks.length, slot + 1));
+            VarHandle.releaseFence(); // a reader of an old address may see the new array
+            chunks = longer;
         }
         int[] reused = POOL.poll(units);
         if (reused != null) {
