@@ -15,7 +15,7 @@ final class CompactionPolicy {
      */
     static void afterFlush(LeveledTables tables, long tableBytes) throws IOException {
         // exercise week3/write-budget
-        TieredCompaction.run(tables, CompactionPlan.LEVEL_0_TABLES);
+        TieredCompaction.run(tables, CompactionPlan.LEVEL_0_TABLES, Version.LEVELS - 1);
         // exercise ends
     }
 

@@ -5,6 +5,7 @@ import static kvstore.simple.leveled.CompactionPolicy.bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Size-tiered compaction: a level is one sorted run of any size, and is rewritten only with about as much newer data. */
@@ -32,11 +33,21 @@ final class TieredCompaction {
         // exercise ends
     }
 
-    /** Runs the merge that {@link #pick} plans, if any. */
-    static void run(LeveledTables tables, int level0Tables) throws IOException {
+    /**
+     * Runs the merge that {@link #pick} plans, if any. Then merges everything if more than {@code maxRuns} of the levels
+     * from 1 on are in use, because a read may search each of them.
+     */
+    static void run(LeveledTables tables, int level0Tables, int maxRuns) throws IOException {
         CompactionPlan plan = pick(tables.version(), level0Tables);
         if (plan != null) {
             tables.compact(plan);
+        }
+        Version version = tables.version();
+        long runs = IntStream.range(1, Version.LEVELS)
+                .filter(level -> !version.level(level).isEmpty())
+                .count();
+        if (runs > maxRuns) {
+            tables.compact(CompactionPlan.full(version));
         }
     }
 }
