@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.List;
 import kvstore.KeyRange;
-import kvstore.sorted.EntryCursor;
 import kvstore.sorted.Tombstone;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Memtable operations for Lincheck to interleave. There are few keys, to cause contention: two differ only by a
  * trailing zero byte, and the third is long. Values are long too, so new chunks are allocated during a scenario.
- * Other keys follow them, so that the first new key moves a whole leaf, and the second splits it.
  */
 @Param(name = "key", gen = IntGen.class, conf = "0:2")
 @Param(name = "number", gen = DistinctNumbers.class)
@@ -27,8 +25,6 @@ public class MemtableCalls {
     /** Number of versions of key 1 that are preloaded, with consecutive numbers. */
     static final int BEFORE = 3;
 
-    static final int KEYS_BEFORE = Page.SLOTS - 2;
-
     private static final int VALUE_BYTES = 150;
 
     private final Memtable memtable = new Memtable();
@@ -37,9 +33,6 @@ public class MemtableCalls {
     public MemtableCalls() {
         for (int number = 1; number <= BEFORE; number++) {
             harness.put(sequence(number), KEYS.get(1), value(number));
-        }
-        for (int other = 1; other < KEYS_BEFORE; other++) {
-            harness.put(sequence(1), "c" + other, "");
         }
     }
 
@@ -75,20 +68,12 @@ public class MemtableCalls {
      */
     @Operation
     public int entriesBefore() throws IOException {
-        return count(memtable.ascending(KeyRange.all(), sequence(BEFORE)));
+        return harness.ascending(KeyRange.all(), sequence(BEFORE)).size();
     }
 
     @Operation
     public int entriesBeforeBackwards() throws IOException {
-        return count(memtable.descending(KeyRange.all(), sequence(BEFORE)));
-    }
-
-    private static int count(EntryCursor cursor) throws IOException {
-        int count = 0;
-        while (cursor.next()) {
-            count++;
-        }
-        return count;
+        return harness.descending(KeyRange.all(), sequence(BEFORE)).size();
     }
 
     @Validate

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
 
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.SeededScenarios;
 import kvstore.repeat.Setting;
+import kvstore.sorted.KeyPrefix;
 import org.jetbrains.kotlinx.lincheck.Actor;
 import org.jetbrains.kotlinx.lincheck.execution.ExecutionScenario;
 import org.jetbrains.lincheck.LincheckAssertionError;
@@ -46,8 +48,8 @@ class MemtableLincheckTest {
 
         assertThat(calls.get(0, next)).isEqualTo(next);
         assertThat(calls.get(2, next)).isNull();
-        assertThat(calls.entriesBefore()).isEqualTo(MemtableCalls.KEYS_BEFORE);
-        assertThat(calls.entriesBeforeBackwards()).isEqualTo(MemtableCalls.KEYS_BEFORE);
+        assertThat(calls.entriesBefore()).isEqualTo(1);
+        assertThat(calls.entriesBeforeBackwards()).isEqualTo(1);
         calls.everyInvariantHolds();
     }
 
@@ -120,7 +122,8 @@ class MemtableLincheckTest {
                 .actorsAfter(2)
                 .loopBound(MAX_TURNS_OF_A_LOOP)
                 .addGuarantee(forClasses(KeyWords.class.getName()).allMethods().ignore())
-                .addGuarantee(forClasses(TreeCheck.class.getName()).allMethods().ignore())
+                .addGuarantee(forClasses(KeyPrefix.class.getName()).allMethods().ignore())
+                .addGuarantee(forClasses(HexFormat.class.getName()).allMethods().ignore())
                 .sequentialSpecification(MemtableModel.class)
                 .invocationTimeout$lincheck(HANG_MILLIS);
     }

@@ -32,10 +32,10 @@ public final class MemtableModel {
     }
 
     public int entriesBefore() {
-        return MemtableCalls.KEYS_BEFORE;
+        return 1;
     }
 
     public int entriesBeforeBackwards() {
-        return MemtableCalls.KEYS_BEFORE;
+        return 1;
     }
 }

@@ -1,13 +1,17 @@
 package kvstore.memtable;
 
+import java.util.concurrent.atomic.AtomicReference;
 import kvstore.repeat.LongTest;
 import org.jetbrains.lincheck.Lincheck;
 import org.junit.jupiter.api.Test;
 
-/** Interleaves a reader with two inserts into a leaf that is small enough to try every step. */
+/** Interleaves a reader with two inserts into a small leaf. */
 @LongTest
 class PageLincheckTest {
     private static final int INTERLEAVINGS = 500;
+
+    /** Lincheck switches threads only at objects that it knows to be shared, and it does not look into lambdas. */
+    private static final AtomicReference<KeyTree> SHARED = new AtomicReference<>();
 
     /** Returns whether the reader saw what it should, given the entries of the keys 4, 5 and 6. */
     private interface Read {
@@ -40,18 +44,19 @@ class PageLincheckTest {
             Entries entries = new Entries(new IntArena());
             KeyTree tree = new KeyTree(entries);
             int[] existing = {insert(tree, 4), insert(tree, 5), insert(tree, 6)};
-            Thread writer = new Thread(() -> {
-                insert(tree, 2);
-                insert(tree, 1);
-            });
-            writer.start();
-            if (!read.isRight(tree, entries, existing)) {
-                throw new AssertionError("the reader saw wrong entries");
-            }
+            SHARED.set(tree);
+            boolean[] isRight = new boolean[1];
+            Thread reader = new Thread(() -> isRight[0] = read.isRight(tree, entries, existing));
+            reader.start(); // so that a single thread switch pauses an insert at any step
+            insert(tree, 2);
+            insert(tree, 1);
             try {
-                writer.join();
+                reader.join();
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
+            }
+            if (!isRight[0]) {
+                throw new AssertionError("the reader saw wrong entries");
             }
         });
     }
