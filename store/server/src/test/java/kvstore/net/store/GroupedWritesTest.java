@@ -97,7 +97,7 @@ class GroupedWritesTest {
                     })
                     .get();
         } finally {
-            loop.shutdownGracefully(0, 1, TimeUnit.MINUTES).await();
+            var _ = loop.shutdownGracefully(0, 1, TimeUnit.MINUTES).await();
         }
 
         assertThat(store.answeredBefore).as("batches for three connections").hasSize(1);
