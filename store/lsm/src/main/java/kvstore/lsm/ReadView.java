@@ -46,7 +46,8 @@ final class ReadView {
     private ReadView(
             Memtable active, List<FrozenMemtable> frozen, TableSet tables, long flushedOperation, long generation) {
         this.active = active;
-        this.frozen = List.copyOf(frozen);
+        // List.copyOf has another class for one or two elements, so the first freeze would deoptimize the write path.
+        this.frozen = frozen.stream().toList();
         this.tables = tables;
         this.flushedOperation = flushedOperation;
         this.generation = generation;
